@@ -28,6 +28,7 @@ import { type Outcome, OutcomeReader, Struct } from '../formats/outcome-fields.j
 import type { TimedOperations } from '../formats/timed.js'
 import { isJsonObject, type TimedRow } from '../formats/timed-json.js'
 import type { Collector, FormatDefaults } from '../recorded.js'
+import type { Call } from '../specification.js'
 import { invocationOf, OwnColumns, STATUS_ADVICE, type TimedInvocation } from './columns.js'
 import { watchFields } from './probe.js'
 import { AS_RECORDED_ADVICE, type OpenCall, type OwnReading } from './reading.js'
@@ -159,7 +160,7 @@ export class OwnDecoder {
     if (own.rulesOf(text)) return text
     if (typeof op === 'string' && /\D/.test(text)) return own.nameOf(text, conventionalName(text, key))
     const names = Object.keys(own.specification.operations)
-    if (text === '' && names.length === 1 && showValue(row.cells.input ?? null) !== '{}') return names[0]!
+    if (text === '' && names.length === 1 && !this.#lacksInputFields(row, names[0]!)) return names[0]!
     const guess = own.isAsRecorded ? undefined : nameOfCode(parts, this.collector)
     if (guess !== undefined && own.rulesOf(own.nameOf(guess))) return own.nameOf(guess)
     const hint =
@@ -169,6 +170,13 @@ export class OwnDecoder {
           ? 'Go writes only exported fields, such as Op'
           : 'give the specification an operationName(input) that returns one'
     throw row.error(this.#expectedName, op ?? row.cells.input, hint)
+  }
+
+  /** An empty `Input` is that of an operation without arguments, unless its step looks for some. */
+  #lacksInputFields({ cells }: TimedRow, f: string): boolean {
+    if (showValue(cells.input ?? null) !== '{}') return false
+    const callWith = (input: Value): Call => ({ f, input, output: cells.output ?? null, status: 'ok' })
+    return this.own.probe.readsField({}, () => true, callWith)
   }
 
   get #expectedName(): string {
