@@ -24,7 +24,12 @@ export type Pattern =
 interface Known {
   readonly initial: unknown
   readonly pattern: Pattern
+  /** The steps as they were registered. The caller owns the specification, and may have replaced one since. */
+  readonly steps: readonly unknown[]
 }
+
+const stepsOf = <State>(operations: SequentialSpecification<State>['operations']): readonly unknown[] =>
+  Object.values(operations).map(({ step }) => step)
 
 const known = new WeakMap<object, Known>()
 
@@ -36,11 +41,18 @@ export function withPattern<State>(
   specification: SequentialSpecification<State>,
   pattern: Pattern,
 ): SequentialSpecification<State> {
-  known.set(specification.operations, { initial: specification.initial, pattern })
+  known.set(specification.operations, {
+    initial: specification.initial,
+    pattern,
+    steps: stepsOf(specification.operations),
+  })
   return markBuiltIn(specification)
 }
 
 export function patternOf<State>({ operations, initial }: SequentialSpecification<State>): Pattern | undefined {
   const found = known.get(operations)
-  return found !== undefined && Object.is(found.initial, initial) ? found.pattern : undefined
+  if (found === undefined || !Object.is(found.initial, initial)) return undefined
+  const steps = stepsOf(operations)
+  const isUnchanged = steps.length === found.steps.length && steps.every((step, i) => step === found.steps[i])
+  return isUnchanged ? found.pattern : undefined
 }
