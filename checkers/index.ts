@@ -11,6 +11,7 @@
  * | `delivery/` | message loss, duplication and order |
  * | `convergence/` | final replica states |
  * | `workloads/` | Jepsen's standard workloads |
+ * | `doubts/` | whether a history supports the verdict of any of these |
  */
 export { type ConsistencyLevel, causal, consistency, consistencyLevels,
   impliesConsistency } from './consistency/index.js'

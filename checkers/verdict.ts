@@ -25,6 +25,15 @@ export interface Limits {
   readonly configurations?: number
 }
 
+/** The limits of a caller that may end the check by force, as the command does at its time limit. */
+export interface ReportingLimits extends Limits {
+  /**
+   * Called when a violation is certain, before the work of explaining it.
+   * @param name that of the violated check or level
+   */
+  readonly onViolation?: (name: string) => void
+}
+
 /** JSON-serializable justification of a verdict, discriminated by `type`. */
 export interface Evidence {
   readonly type: string
@@ -38,6 +47,10 @@ export type CheckResult<E extends Evidence = Evidence> =
       readonly algorithm?: string
       /** Reason why the history could not have failed. A vacuous pass proves nothing: commands and matchers report it as `unknown`. */
       readonly vacuous?: string
+      /** What the verdict does not cover, such as results that the specification ignores. One sentence each. */
+      readonly notes?: readonly string[]
+      /** @internal Why a search is vacuous if all of its histories have this, although one of them alone may be evidence. */
+      readonly vacuousInSearch?: string
     }
   | {
       readonly verdict: 'invalid'
@@ -46,11 +59,15 @@ export type CheckResult<E extends Evidence = Evidence> =
       readonly evidence?: E
       /** The algorithm used, if the checker has several. */
       readonly algorithm?: string
+      /** What may explain the violation, such as an initial value that was not declared. One sentence each. */
+      readonly notes?: readonly string[]
     }
   | {
       readonly verdict: 'unknown'
       readonly reason: string
       readonly evidence?: E
+      /** @internal Set if an answer that the history lacks may decide it. A search then asks whether that answer can come. */
+      readonly awaitsAnswer?: true
     }
 
 /** Display names for positions and processes in explanations. */

@@ -1,7 +1,9 @@
-/** Adds the validation of options to a table of checkers. */
+/** Adds the validation of options, and the doubts, to a table of checkers. */
 import { checkOptionNames, type OptionShape } from '../kernel/base/index.js'
+import { type CheckedHistory, checkBothReadings, withDoubts } from './doubts/index.js'
+import type { HistoryChecker } from './verdict.js'
 
-type Factory = (options?: never) => unknown
+type Factory = (options?: never) => HistoryChecker
 
 type Shapes<Table> = {
   readonly [Name in keyof Table]: Table[Name] extends (options?: infer Options) => unknown
@@ -18,8 +20,18 @@ export function withCheckedOptions<Table extends Record<keyof Table, Factory>>(
     name,
     (options?: never) => {
       checkOptionNames<object>(name, options, shapes[name as keyof Table])
-      return create(options)
+      const plain = create(options)
+      return withDoubts(plain, { name }, (history, limits) => {
+        const implied = impliedOptions(name, history)
+        const checker =
+          implied === undefined ? plain : create({ ...implied, ...(options as object | undefined) } as never)
+        return checkBothReadings(checker, history, limits)
+      })
     },
   ])
   return Object.fromEntries(checked) as Table
 }
+
+/** The final reads of `record` see the latest state. Those of other tools may be stale. */
+export const impliedOptions = (name: string, { view, defaults }: CheckedHistory): object | undefined =>
+  name === 'bank' && defaults.recording !== undefined && view.hasFinals ? { finalBalances: true } : undefined

@@ -1,4 +1,5 @@
 /** Causal consistency of single reads and writes, checked by treating each as a one-step transaction. */
+import { withDoubts } from '../doubts/index.js'
 import { type History, HistoryError, type Operation, pairOperations, type Value } from '../history/index.js'
 import { type Access, operationAsTransaction, type RecordedTransactions } from '../history/transactions.js'
 import { explainWithTransactions, type IsolationEvidence, judgeLevel, observeItems } from '../isolation/index.js'
@@ -15,12 +16,13 @@ const ONLY_KEY = 'value'
  * @throws HistoryError for any other operation
  */
 export function causal(): HistoryChecker<IsolationEvidence> {
-  return judgingWholeHistories({
+  const plain = judgingWholeHistories<IsolationEvidence>({
     name: 'causal',
     // Avoids `checkHistory`, which would add predicate reads and the lattice to the page of every model that checks this.
     check: (history, limits = {}) => judgeLevel(observeItems(toTransactions(history)), 'causal', 'biswas-enea', limits),
     explain: explainWithTransactions,
   })
+  return withDoubts(plain, { name: 'causal' })
 }
 
 /** Converts each operation to a one-step transaction. Drops reads that returned no result. */

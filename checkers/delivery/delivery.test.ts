@@ -274,8 +274,8 @@ test.each<[Name, OperationSketch[], string]>([
 describe.each(['set', 'set-full'] as const)('%s with a read of nil', (name) => {
   const events = history({ f: 'add', value: 4 }, { f: 'read', result: [4] }, { f: 'read', result: null })
 
-  test('ignores an ordinary read', () => {
-    expect(check(name, events).verdict).toBe('valid')
+  test('neither blames nor passes an ordinary read, which may lack its result', () => {
+    expect(check(name, events).verdict).toBe('unknown')
   })
 
   test('takes a final read as empty', () => {

@@ -38,7 +38,7 @@ describe('the default check', () => {
 describe('assumptions about initial values and nil', () => {
   const described = (text: string) => {
     const recorded = readHistory(text)
-    return [findInitialValues(recorded)?.value, ...nilReadNotes(recorded, recorded.defaults)]
+    return [findInitialValues(recorded.history, recorded.defaults)?.value, ...nilReadNotes(recorded, recorded.defaults)]
   }
 
   test('are reported if an unwritten value is read, or a nil read is ignored', () => {
@@ -50,9 +50,9 @@ describe('assumptions about initial values and nil', () => {
 
   test('name single rows of a table, but none that an aborted transaction wrote', () => {
     const query = done('txn', '[[:rp :true nil]]', '[[:rp :true {1 7}]]')
-    expect(findInitialValues(readHistory(query))?.candidates).toEqual([{ 1: 7 }])
+    expect(findInitialValues(readHistory(query).history, {})?.candidates).toEqual([{ 1: 7 }])
     const update = event(1, 'invoke', 'txn', '[[:rp :true nil]]') + event(1, 'fail', 'txn', '[[:rp :true {}] [:w 1 7]]')
-    expect(findInitialValues(readHistory(update + query))).toBeUndefined()
+    expect(findInitialValues(readHistory(update + query).history, {})).toBeUndefined()
   })
 
   test('are not reported if they cannot affect the verdict', () => {

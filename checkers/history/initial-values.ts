@@ -6,18 +6,20 @@ import {
   isList,
   isRecord,
   sameValue,
+  showValue,
   type Value,
   valueKey,
 } from '../../kernel/base/index.js'
+import { isRefusedSwap } from './built-in.js'
 import { type Operation, pairOperations } from './operation.js'
-import type { RecordedHistory } from './recorded.js'
+import type { FormatDefaults } from './recorded.js'
 import { accessTypeOf, hasRowStep, isTransaction, type Step } from './steps.js'
 import { attemptedSteps } from './transactions.js'
 
 export interface InitialValues {
-  /** The result and the line of the first such read. */
+  /** The result of the first such read, and the position of its completion. */
   readonly value: Value
-  readonly line: number
+  readonly position: number
   /** Whether the read began before any write of its key had returned. Otherwise its value was never written. */
   readonly isBeforeWrites: boolean
   /** Settings of `initial` to try: that value for every key, then each key's own. A table gets only the latter. */
@@ -40,7 +42,7 @@ interface KeyWrites {
 const READS: readonly string[] = ['read', 'get', 'final-read']
 
 /** O(operations and steps). */
-export function findInitialValues({ history, lines, defaults }: RecordedHistory): InitialValues | undefined {
+export function findInitialValues(history: History, defaults: FormatDefaults): InitialValues | undefined {
   const operations = pairOperations(history)
   if (operations[0]?.f === 'init') return undefined
   const writesByKey = indexWrites(operations, history)
@@ -53,7 +55,7 @@ export function findInitialValues({ history, lines, defaults }: RecordedHistory)
       const writtenAt = writes?.invokedAt.get(valueKey(value)) ?? Infinity
       const isBeforeWrites = operation.invoked < (writes?.acknowledgedAt ?? Infinity)
       if (isBeforeWrites ? writtenAt > operation.completed! : writtenAt === Infinity)
-        byKey.set(nameOf(key), { value, line: lines[operation.completed!]!, isBeforeWrites })
+        byKey.set(nameOf(key), { value, position: operation.completed!, isBeforeWrites })
     }
   const [first] = byKey.values()
   if (first === undefined) return undefined
@@ -62,6 +64,23 @@ export function findInitialValues({ history, lines, defaults }: RecordedHistory)
   if (history.some(({ value = null }) => hasRowStep(value)))
     return { ...first, candidates: [{ ...(isRecord(defaults.initial) ? defaults.initial : {}), ...perKey }] }
   return { ...first, candidates: byKey.has(nameOf(null)) ? [first.value] : [first.value, perKey] }
+}
+
+/** How a caller declares initial values, and how it refers to an event. */
+interface InitialValueWords {
+  readonly place: string
+  option(initial: Value): string
+}
+
+/** Returns the hint for a violation, or `undefined` if there is none. `passing` is the candidate that removes the violation. */
+export function describeInitialValues(
+  { value, isBeforeWrites, candidates }: InitialValues,
+  passing: Value | undefined,
+  { place, option }: InitialValueWords,
+): string | undefined {
+  const read = `${showValue(value)} was read${place}, ${isBeforeWrites ? 'before any write' : 'and never written'}`
+  if (passing !== undefined) return `${read} (if it was there from the start, judge with ${option(passing)})`
+  return isBeforeWrites ? `${read}, but the check also fails with ${option(candidates[0]!)}` : undefined
 }
 
 const nameOf = (key: Value): string => (typeof key === 'string' ? key : valueKey(key))
@@ -96,7 +115,7 @@ function accessesOf(operation: Operation, history: History): readonly KeyAccess[
       .filter(({ isRead }) => isOk || !isRead)
   if (READS.includes(f)) return isOk ? [{ isRead: true, key, value: output }] : []
   if (f !== 'cas' || !Array.isArray(input)) return [{ isRead: false, key, value: input }]
-  if (output === false) return []
+  if (isRefusedSwap(output)) return []
   const write = { isRead: false, key, value: input[1] ?? null }
   return isOk ? [{ isRead: true, key, value: input[0] ?? null }, write] : [write]
 }

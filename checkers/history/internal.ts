@@ -11,15 +11,8 @@ export {
 export { isNemesis, isNumberingNote } from './clients.js'
 export { convertHistory, writtenFormats } from './convert.js'
 export { describeFailedReads } from './failed-reads.js'
-export { findInitialValues } from './initial-values.js'
-export {
-  copyResults,
-  findAmbiguousResults,
-  findBlankReads,
-  findMissingResults,
-  findUnrecordedReads,
-  isSameRun,
-} from './missing-results.js'
+export { describeInitialValues, findInitialValues } from './initial-values.js'
+export { copyResults, findBlankReads, findMissingResults, isSameRun } from './missing-results.js'
 export { placeOfTransaction, placeText } from './places.js'
 export { expandRangeReads } from './range-reads.js'
 export { readRecorded } from './read.js'

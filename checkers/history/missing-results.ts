@@ -1,10 +1,9 @@
 /** Finds the successful operations whose result was not recorded, and takes such results from another log of the same run. */
 import { sameValue, type Value } from '../../kernel/base/index.js'
-import { ByProcess } from './paired.js'
+import { type EventView, viewOfEvents } from './event-view.js'
 import { accessTypeOf, isLogStepList, isTransaction, type Step } from './steps.js'
 import { ABSENT, type EventTable } from './table.js'
 
-const [INVOKE, OK] = [0, 1]
 /** Unlike a read or a dequeue, these never return nil. */
 const ALWAYS_WITH_RESULT: readonly Value[] = ['drain', 'generate']
 const ADDITIONS: readonly Value[] = ['add', 'broadcast', 'append']
@@ -25,25 +24,22 @@ export const hasPollWithoutResult = (steps: Value): boolean =>
 
 /** The positions of the matching `ok` events. O(events). */
 function findCompletions(
-  table: EventTable,
+  events: EventView,
   matches: (input: Value, output: Value, position: number) => boolean,
 ): number[] {
-  const { types, processes, length } = table
-  const invocations = new ByProcess(length, 0)
   const positions: number[] = []
-  for (let at = 0; at < length; at += 1)
-    if (types[at] === INVOKE) invocations.set(processes[at]!, at)
-    else if (types[at] === OK && matches(valueAt(table, invocations.get(processes[at]!)), valueAt(table, at), at))
-      positions.push(at)
+  events.forEachSuccess((at, invoked) => {
+    if (matches(events.valueAt(invoked) ?? null, events.valueAt(at) ?? null, at)) positions.push(at)
+  })
   return positions
 }
 
 /** The positions at which a transaction commits without the results of its reads. */
-export function findUnrecordedReads(table: EventTable): number[] {
-  const positions = findCompletions(table, (input, output) => output === null && readsOf(input).length > 0)
+export function findUnrecordedReads(events: EventView): number[] {
+  const positions = findCompletions(events, (input, output) => output === null && readsOf(input).length > 0)
   // A log with one entry for each transaction may have all its results in the request, where nil is then a result too.
   const hasResults = (input: Value): boolean => readsOf(input).some(([, , result]) => result !== null)
-  return positions.length > 0 && findCompletions(table, hasResults).length > 0 ? [] : positions
+  return positions.length > 0 && findCompletions(events, hasResults).length > 0 ? [] : positions
 }
 
 interface BlankReads {
@@ -59,17 +55,17 @@ interface BlankReads {
  * The reads of a set, a list or a counter that succeed without a result, after an addition to it has. A register is different: many
  * encoders leave out a nil, which it can hold.
  */
-export function findBlankReads(table: EventTable): BlankReads {
-  const keyAt = (at: number): number | undefined => table.keys?.[at]
-  const added = new Set<number | undefined>()
-  const reads = findCompletions(table, (_input, _output, at) => {
-    const name = table.valueOf(table.names[at]!)
+export function findBlankReads(events: EventView): BlankReads {
+  const keyAt = (at: number): unknown => events.keyIdAt(at)
+  const added = new Set<unknown>()
+  const reads = findCompletions(events, (_input, _output, at) => {
+    const name = events.nameAt(at)
     if (ADDITIONS.includes(name)) added.add(keyAt(at))
     return READS.includes(name) && added.has(keyAt(at))
   })
-  const isNil = (at: number): boolean => valueAt(table, at) === null
+  const isNil = (at: number): boolean => (events.valueAt(at) ?? null) === null
   return {
-    absent: reads.filter((at) => table.values[at] === ABSENT),
+    absent: reads.filter((at) => events.valueAt(at) === undefined),
     nil: reads.filter(isNil),
     isLastNil: [...new Map(reads.map((at) => [keyAt(at), at])).values()].some(isNil),
   }
@@ -85,12 +81,12 @@ interface AmbiguousResults {
  * The deliveries, and the reads of a written register, that succeed without a value. Nil is a result of theirs, so the
  * encoder may have left out a nil, or the client may have recorded nothing.
  */
-export function findAmbiguousResults(table: EventTable): AmbiguousResults {
-  const written = new Set<number | undefined>()
-  const lastReads = new Map<number | undefined, number>()
-  const isAbsent = (at: number): boolean => table.values[at] === ABSENT
-  const positions = findCompletions(table, (_input, _output, at) => {
-    const [name, key] = [table.valueOf(table.names[at]!), table.keys?.[at]]
+export function findAmbiguousResults(events: EventView): AmbiguousResults {
+  const written = new Set<unknown>()
+  const lastReads = new Map<unknown, number>()
+  const isAbsent = (at: number): boolean => events.valueAt(at) === undefined
+  const positions = findCompletions(events, (_input, _output, at) => {
+    const [name, key] = [events.nameAt(at), events.keyIdAt(at)]
     if (WRITES.includes(name)) written.add(key)
     const readsRegister = READS.includes(name) && written.has(key)
     if (readsRegister) lastReads.set(key, at)
@@ -101,7 +97,7 @@ export function findAmbiguousResults(table: EventTable): AmbiguousResults {
 
 /** The positions of the `ok` events that may lack their result. That includes a final read of nil. */
 export const findMissingResults = (table: EventTable): number[] =>
-  findCompletions(table, (input, output, at) => {
+  findCompletions(viewOfEvents(table), (input, output, at) => {
     if (hasPollWithoutResult(output ?? input)) return true
     if (output !== null) return false
     return (
@@ -124,7 +120,7 @@ export function isSameRun(table: EventTable, other: EventTable): boolean {
     !hasPollWithoutResult(output) &&
     !sameValue(input, output) &&
     !sameValue(output, valueAt(other, at))
-  return findCompletions(table, contradicts).length === 0
+  return findCompletions(viewOfEvents(table), contradicts).length === 0
 }
 
 /** Copies the values at `positions` from a log of the same run. Returns the number that have changed. */

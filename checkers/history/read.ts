@@ -17,7 +17,7 @@ import { json, jsonLinesFormat } from './formats/json-lines.js'
 import { jsonOperations, readJsonOperations } from './formats/json-operations.js'
 import { polysi } from './formats/polysi.js'
 import { porcupineKv } from './formats/porcupine-kv.js'
-import { rememberOrigin } from './own-specification/reread.js'
+import { rememberOrigin, rememberOriginOfTransactions } from './origins.js'
 import type { HistoryFormat, ReaderOptions, Recorded, RecordedHistory } from './recorded.js'
 import { peek, type Source, sourceLocation } from './source.js'
 import { expectSpecification } from './specification.js'
@@ -97,14 +97,16 @@ export function readHistory(input: Input, options: ReadOptions = {}): RecordedHi
   checkOptionNames('readHistory', options, READ_OPTIONS)
   if (options.specification !== undefined) expectSpecification('readHistory', options.specification)
   const recorded = operationsOf(readRecorded(input, options), options)
-  if (options.specification !== undefined) rememberOrigin(recorded.table, () => recorded)
-  else if (recorded.isInterpreted && (typeof input === 'string' || input instanceof Uint8Array)) {
-    // The caller may reuse its buffer.
-    const text = typeof input === 'string' ? input : new Uint8Array(input)
-    rememberOrigin(recorded.table, (specification) =>
-      operationsOf(readRecorded(text, { ...options, specification }), options),
-    )
-  }
+  const mayBeReadAgain =
+    options.specification === undefined && (recorded.isInterpreted || recorded.defaults.unmodelled !== undefined)
+  if (mayBeReadAgain && (typeof input === 'string' || input instanceof Uint8Array)) {
+    // The caller may reuse its buffer and its options.
+    const [text, given] = [typeof input === 'string' ? input : new Uint8Array(input), { ...options }]
+    rememberOrigin({
+      recorded,
+      read: (specification) => operationsOf(readRecorded(text, { ...given, specification }), given),
+    })
+  } else rememberOrigin({ recorded })
   return recorded
 }
 
@@ -126,7 +128,10 @@ function operationsOf(recorded: Recorded, options: Pick<ReadOptions, 'file'>): R
 export function readTransactions(input: Input, options: ReadOptions = {}): RecordedTransactions {
   checkOptionNames('readTransactions', options, READ_OPTIONS)
   const recorded = readRecorded(input, options)
-  return recorded.kind === 'events' ? transactionsOf(recorded) : recorded
+  if (recorded.kind !== 'events') return recorded
+  const transactions = transactionsOf(recorded)
+  rememberOriginOfTransactions(transactions, recorded)
+  return transactions
 }
 
 /** Reads either operations or transactions, depending on the format. */

@@ -29,12 +29,15 @@ export function expectRowKeys(transactions: readonly Transaction[]): void {
 
 /**
  * Returns the initial value that a flag or the settings line declares. A table may have it as pairs.
- * @throws HistoryError if it contradicts the `init` operation, or does not say which rows exist
+ * @throws HistoryError if it contradicts the `init` operation, does not say which rows exist, or puts elements into a list
  */
-export function declaredInitial(declared: Value, { initial = null, transactions }: RecordedTransactions): Value {
+export function declaredInitial(declared: Value, { initial = null, transactions, type }: RecordedTransactions): Value {
   const has = (test: (access: Access) => boolean) => transactions.some(({ accesses }) => accesses.some(test))
   const refuse = (expected: string, hint: string) =>
     new HistoryError({ position: 0, expected, got: showValue(declared), hint })
+  const hasElements = (value: Value): boolean => isList(value) && value.length > 0
+  if (type === 'list-append' && (isRecord(declared) ? Object.values(declared) : [declared]).some(hasElements))
+    throw refuse('lists that start empty', 'append their first elements in a transaction')
   const isTable = initial !== null || has(isRowStep)
   const given = isTable && isList(declared) && isRows(declared) ? rowsAsRecord(declared) : declared
   if (initial !== null && given !== null && !sameValue(given, initial))

@@ -89,7 +89,7 @@ export function unknownWritesOf(input: Value, accesses: readonly Access[]): read
   if (isList(input) && input.length === 0) return ['true']
   return accesses.flatMap(({ type, key, value, statement }): RowPredicate[] => {
     if (type === 'predicate-read') return [key as RowPredicate]
-    if (type !== 'write') return []
+    if (type === 'read') return []
     if (key === null) return ['true']
     return value === null && statement !== 'delete' ? [['keys', key, key]] : []
   })

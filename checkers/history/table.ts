@@ -19,7 +19,8 @@ const INITIAL_CAPACITY = 64
 
 type Column = Int32Array | Float64Array | Uint32Array | Uint8Array
 
-const tablesByHistory = new WeakMap<History, EventTable>()
+/** By each array that a table has handed out, and by events of it. */
+const tables = new WeakMap<History | HistoryEvent, EventTable>()
 
 export class EventTable {
   length = 0
@@ -44,6 +45,8 @@ export class EventTable {
   #history: History | undefined
   /** Disables interning of lists, for readers that distinguish equal-looking lists of different types. */
   areListsFresh = false
+  /** @internal Lets `behind` find the table from any part of its history. That costs memory for each event. */
+  tracesEveryEvent = false
 
   /** `client` is a name that replaces the process number while the table is being filled. */
   add(event: HistoryEvent, line: number, client?: string): void {
@@ -133,9 +136,9 @@ export class EventTable {
     this.replaceValue(at, result)
   }
 
-  /** @internal The table whose `history` this is, if any. */
+  /** @internal The table whose `history` this is or begins with, if any. The caller may have edited the array. */
   static behind(history: History): EventTable | undefined {
-    return tablesByHistory.get(history)
+    return tables.get(history) ?? tables.get(history[0]!)
   }
 
   /** Sets the time of the last event. NaN means no time. */
@@ -193,7 +196,8 @@ export class EventTable {
   get history(): History {
     if (this.#history !== undefined) return this.#history
     this.#history = Array.from({ length: this.length }, (_, at) => this.event(at))
-    tablesByHistory.set(this.#history, this)
+    tables.set(this.#history, this)
+    for (const event of this.tracesEveryEvent ? this.#history : this.#history.slice(0, 1)) tables.set(event, this)
     return this.#history
   }
 

@@ -10,7 +10,7 @@ import { expectInvokedSteps, findStepMismatch } from './completion-steps.js'
 import { HistoryError } from './error.js'
 import { type Operation, pairOperations } from './operation.js'
 import type { RowPredicate } from './predicates.js'
-import { locate, type RecordedHistory } from './recorded.js'
+import { type FormatDefaults, locate, type RecordedHistory } from './recorded.js'
 import { declaredInitial, expectRowKeys } from './row-checks.js'
 import { accessOfStep, initialRowsOf, isInit, unknownWritesOf } from './row-steps.js'
 import { sourceLocation } from './source.js'
@@ -78,15 +78,10 @@ export function transactionsOf(recorded: RecordedHistory): RecordedTransactions 
   const { format, file, lines, history, defaults, notes } = recorded
   try {
     const operations = pairOperations(history)
-    // The recorder's invocations list all of their writes.
-    const made = transactionsOfOperations(history, operations, defaults.recording !== undefined)
     return {
-      ...made,
+      ...transactionsWithDefaults(history, operations, defaults),
       format,
       ...(file === undefined ? {} : { file }),
-      ...(defaults.initial === undefined ? {} : { initial: declaredInitial(defaults.initial, made) }),
-      ...(defaults.realTime === undefined ? {} : { realTime: defaults.realTime }),
-      ...(defaults.definition === undefined ? {} : { defaults: { definition: defaults.definition } }),
       lines: operations.map(({ invoked }) => lines[invoked]!),
       notes,
     }
@@ -99,8 +94,23 @@ export function transactionsOf(recorded: RecordedHistory): RecordedTransactions 
  * Like `transactionsOf`, for an in-memory history. `lines` holds positions.
  * @throws HistoryError with the position of an operation that is not a transaction
  */
-export function transactionsOfHistory(history: History): RecordedTransactions {
-  return transactionsOfOperations(history, pairOperations(history), false)
+export function transactionsOfHistory(history: History, defaults: FormatDefaults = {}): RecordedTransactions {
+  return transactionsWithDefaults(history, pairOperations(history), defaults)
+}
+
+function transactionsWithDefaults(
+  history: History,
+  operations: readonly Operation[],
+  { recording, initial, realTime, definition }: FormatDefaults,
+): RecordedTransactions {
+  // The recorder's invocations list all of their writes.
+  const made = transactionsOfOperations(history, operations, recording !== undefined)
+  return {
+    ...made,
+    ...(initial === undefined ? {} : { initial: declaredInitial(initial, made) }),
+    ...(realTime === undefined ? {} : { realTime }),
+    ...(definition === undefined ? {} : { defaults: { definition } }),
+  }
 }
 
 export function operationAsTransaction(

@@ -10,7 +10,7 @@
 export { checkHistory, type IsolationOptions, isolation, type Transactional } from './check.js'
 export { explainIsolation, explainWithTransactions, type IsolationEvidence } from './explanation/index.js'
 export { type IsolationResult, judgeLevel } from './judge.js'
-export { judgeLattice, type Lattice, type LatticeLevel } from './lattice.js'
+export { judgeLattice, type Lattice, type LatticeLevel, undecidedLattice } from './lattice.js'
 export {
   type Definition,
   hierarchyOf,
@@ -21,4 +21,4 @@ export {
   levelNamed,
   levelsNear,
 } from './levels/index.js'
-export { observeItems } from './observations/index.js'
+export { observeItems, UncertainReads, withDistinctPlaceholders } from './observations/index.js'

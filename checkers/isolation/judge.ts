@@ -1,8 +1,9 @@
 /** Checks one level: decides it and builds minimised evidence. */
 
 import { sameValue, type Value } from '../history/index.js'
-import type { CheckResult, Limits } from '../verdict.js'
+import type { CheckResult, Limits, ReportingLimits } from '../verdict.js'
 import { decide, refutableRule } from './decide.js'
+import { refuteEveryValue } from './every-value.js'
 import {
   anomalyName,
   type CoreTransaction,
@@ -26,6 +27,7 @@ import {
   type LevelRule,
   ruleOf,
 } from './levels/index.js'
+import { notesOnFlaw, ONE_CASE } from './notes.js'
 import {
   type Flaw,
   finalWriteAfter,
@@ -33,11 +35,15 @@ import {
   observeItems,
   type TransactionHistory,
 } from './observations/index.js'
+import { vacuityOfReads } from './vacuity.js'
 
 export type IsolationResult = CheckResult<IsolationEvidence>
 
 /** An algorithm's decision, or a flaw that refutes the level directly. */
-export type LevelResult = Decision | { readonly verdict: 'flawed'; readonly flaw: Flaw }
+export type LevelResult = (Decision | { readonly verdict: 'flawed'; readonly flaw: Flaw }) & {
+  /** If the level fails whatever some unknown writes were: the case to which the nodes or the flaw refer. */
+  readonly supposed?: Observations
+}
 
 /**
  * Returns the verdict without evidence.
@@ -50,21 +56,26 @@ export function decideLevel(seen: Observations, rule: LevelRule, limits: Limits,
   if (flaw !== undefined) return { verdict: 'flawed', flaw }
   const decision = decided ?? decide(seen, rule, limits)
   if (decision.verdict !== 'valid' || seen.incomplete === undefined) return decision
-  const { reason, complete } = seen.incomplete
+  const { reason, complete, uncertain } = seen.incomplete
   const whole = complete && decideLevel(complete(), rule, limits)
-  return whole?.verdict === 'valid' || whole?.verdict === 'unknown'
-    ? whole
-    : { verdict: 'unknown', reason, isUndecidable: true }
+  if (whole?.verdict === 'valid' || whole?.verdict === 'unknown') return whole
+  // Read uncommitted also allows reads of intermediate writes, which the cases leave out.
+  const refuted =
+    rule.base === 'read-uncommitted'
+      ? undefined
+      : refuteEveryValue(seen, (supposed) => decideLevel(supposed, rule, limits), limits)
+  if (refuted !== undefined) return { ...refuted.result, supposed: refuted.supposed }
+  return { verdict: 'unknown', reason, isUndecidable: true, ...(uncertain && { awaitsAnswer: true }) }
 }
 
 /** No flaw is a phantom, so repeatable read forbids them all. */
 const refutingFlaw = ({ flaws }: Observations, { level }: LevelRule): Flaw | undefined =>
   flaws.find(({ refutes }) => impliesForItems(level, refutes))
 
-export function isRefuted(history: TransactionHistory, rule: LevelRule, limits: Limits): boolean {
-  const { verdict } = decideLevel(observeItems(history), rule, limits)
-  return verdict === 'invalid' || verdict === 'flawed'
-}
+export const isRefutation = ({ verdict }: LevelResult): boolean => verdict === 'invalid' || verdict === 'flawed'
+
+export const isRefuted = (history: TransactionHistory, rule: LevelRule, limits: Limits): boolean =>
+  isRefutation(decideLevel(observeItems(history), rule, limits))
 
 export function judgeLevel(
   seen: Observations,
@@ -80,30 +91,25 @@ export function explainDecision(
   seen: Observations,
   rule: LevelRule,
   decision: LevelResult,
-  limits: Limits,
+  limits: ReportingLimits,
 ): IsolationResult {
-  switch (decision.verdict) {
-    case 'unknown':
-      return decision
-    case 'flawed': {
-      const evidence = flawEvidence(seen, rule, decision.flaw)
-      return { verdict: 'invalid', reason: reasonOf(evidence), evidence, algorithm: 'reads one by one' }
-    }
-    case 'invalid': {
-      const evidence = evidenceOf(seen, rule, decision.nodes, limits)
-      return { verdict: 'invalid', reason: reasonOf(evidence), evidence, algorithm: decision.algorithm }
-    }
-    case 'valid': {
-      const { algorithm } = decision
-      if (seen.observes) return { verdict: 'valid', algorithm }
-      return { verdict: 'valid', algorithm, vacuous: seen.hasPredicates ? NO_MATCH : VACUOUS }
-    }
+  if (decision.verdict === 'unknown') return decision
+  if (decision.verdict === 'valid') {
+    const vacuous = vacuityOfReads(seen)
+    return { verdict: 'valid', algorithm: decision.algorithm, ...(vacuous !== undefined && { vacuous }) }
   }
+  limits.onViolation?.(rule.level)
+  const { supposed } = decision
+  const found =
+    decision.verdict === 'flawed'
+      ? flawEvidence(supposed ?? seen, rule, decision.flaw)
+      : evidenceOf(supposed ?? seen, rule, decision.nodes, limits)
+  const notes =
+    supposed !== undefined ? [ONE_CASE] : decision.verdict === 'flawed' ? notesOnFlaw(seen, decision.flaw) : []
+  const evidence = notes.length === 0 ? found : { ...found, notes }
+  const algorithm = decision.verdict === 'flawed' ? 'reads one by one' : decision.algorithm
+  return { verdict: 'invalid', reason: reasonOf(evidence), evidence, algorithm }
 }
-
-const VACUOUS = 'no committed transaction read anything, so isolation was not tested'
-const NO_MATCH =
-  'no committed query matches an initial or written row, so isolation was not tested: compare the predicates with the keys and values'
 
 /** Shrinks the violation among `nodes` and builds its proof. */
 function evidenceOf(seen: Observations, rule: LevelRule, nodes: readonly number[], limits: Limits): IsolationEvidence {

@@ -46,6 +46,15 @@ export interface Lattice {
   readonly undecided: Anomalies['undecided']
   /** Present when no level could have failed. */
   readonly vacuous?: string
+  /** What may explain a violation, such as an initial value that was not declared. One sentence each. */
+  readonly notes?: readonly string[]
+}
+
+/** Withdraws the verdicts of all levels. */
+export function undecidedLattice(lattice: Lattice, result: IsolationResult & { readonly verdict: 'unknown' }): Lattice {
+  const { verdict } = result
+  const levels = lattice.levels.map(({ level }) => ({ level, verdict, result }))
+  return { ...lattice, verdict, strongest: [], weakestFailing: [], levels }
 }
 
 /** Returns the levels that are distinct under the definition and checkable on the history. */

@@ -108,6 +108,7 @@ class LevelScheduler {
 
   #isWorthSearching(level: IsolationLevel): boolean {
     const earlier = this.#outcomes.get(level)
+    if (earlier?.verdict === 'unknown' && earlier.isUndecidable) return false
     return this.#isOpen(level) && (earlier === undefined || !hasReachedMemoryLimit(earlier))
   }
 
@@ -142,7 +143,7 @@ class LevelScheduler {
 
   #record(level: IsolationLevel, outcome: LevelResult): void {
     this.#outcomes.set(level, outcome)
-    if (outcome.verdict !== 'invalid' || outcome.nodes.length > CORE_MAX) return
+    if (outcome.verdict !== 'invalid' || outcome.supposed !== undefined || outcome.nodes.length > CORE_MAX) return
     this.#cores.push(outcome.nodes)
   }
 

@@ -1,10 +1,11 @@
 /** The linearizability checker: partitions a history, checks each object and builds the evidence. */
 
+import { withDoubts } from '../doubts/index.js'
+import { isBuiltInOperation } from '../history/built-in.js'
 import { type History, type Operation, pairOperations } from '../history/index.js'
-import { checkAsRecorded } from '../history/own-specification/reread.js'
 import { isPaired } from '../history/paired.js'
 import { EventTable } from '../history/table.js'
-import { type CheckResult, type HistoryChecker, judgingWholeHistories, type Limits } from '../verdict.js'
+import { type CheckResult, type HistoryChecker, judgingWholeHistories, type ReportingLimits } from '../verdict.js'
 import {
   type ColumnsVerdict,
   type DistinctValuesVerdict,
@@ -62,23 +63,18 @@ export function linearizable<State>(
   specification: SequentialSpecification<State>,
 ): HistoryChecker<LinearizabilityEvidence> {
   expectSpecification('linearizable', specification)
-  return judgingWholeHistories({
+  const plain = judgingWholeHistories<LinearizabilityEvidence>({
     name: `linearizable (${specification.name})`,
-    check: (given, limits = {}) =>
-      checkAsRecorded(
-        specification,
-        given,
-        (history) =>
-          (isLong(specification, history.length) ? checkColumns(specification, tableOf(history), limits) : undefined) ??
-          judgeInThisThread(beginJudgement(specification, partitionHistory(specification, history), limits)),
-      ),
-    checkTable: (given, limits = {}) =>
-      checkAsRecorded(specification, given, (table) => {
-        const judged = judgementOfTable(specification, table, limits)
-        return judged && 'rounds' in judged ? judgeInThisThread(judged) : judged
-      }),
+    check: (history, limits = {}) =>
+      (isLong(specification, history.length) ? checkColumns(specification, tableOf(history), limits) : undefined) ??
+      judgeInThisThread(beginJudgement(specification, partitionHistory(specification, history), limits)),
+    checkTable: (table, limits = {}) => {
+      const judged = judgementOfTable(specification, table, limits)
+      return judged && 'rounds' in judged ? judgeInThisThread(judged) : judged
+    },
     explain: explainLinearizability,
   })
+  return withDoubts(plain, { name: 'linearizable', specification })
 }
 
 /** A check in progress. It yields rounds of turns, which can run on any thread. */
@@ -97,7 +93,7 @@ export interface PendingJudgement {
 export function judgementOfTable<State>(
   specification: SequentialSpecification<State>,
   table: EventTable,
-  limits: Limits = {},
+  limits: ReportingLimits = {},
   log?: TurnLog,
 ): CheckResult<LinearizabilityEvidence> | PendingJudgement | undefined {
   if (isPaired(table) === undefined) return undefined
@@ -131,12 +127,12 @@ function tableOf(history: History): EventTable {
 function checkColumns<State>(
   specification: SequentialSpecification<State>,
   table: EventTable,
-  { shouldStop }: Limits,
+  limits: ReportingLimits,
 ): CheckResult<LinearizabilityEvidence> | undefined {
   const judged = judgeColumns(specification, table)
   if (judged === undefined) return undefined
   const { algorithm, legality } = judged
-  if (!legality.isLegal) return refuteSuspects(specification, table, judged, legality.values, shouldStop)
+  if (!legality.isLegal) return refuteSuspects(specification, table, judged, legality.values, limits)
   return {
     verdict: 'valid',
     evidence: { type: 'linearizable', specification: specification.name, linearizations: [] },
@@ -153,7 +149,7 @@ function refuteSuspects<State>(
   table: EventTable,
   { columns, algorithm }: ColumnsVerdict,
   values: readonly number[],
-  shouldStop: Limits['shouldStop'],
+  { shouldStop, onViolation }: ReportingLimits,
 ): CheckResult<LinearizabilityEvidence> | undefined {
   const about = operationsOnValues(table, columns, new Set(values))
   if (about === undefined) return undefined
@@ -163,6 +159,7 @@ function refuteSuspects<State>(
     const fast = judgeDistinctValues(specification, problem)
     const search = new Search(problem)
     if (fast ? fast.isLegal : searchForEvidence(search, problem) !== 'illegal') continue
+    onViolation?.('linearizable')
     const longest = search.hasGivenUp ? undefined : search.longest
     const found = { problem, total: columns.count, ...(fast ? { fast } : { longest }) }
     const result = invalidResult(specification, partition.event, found, shouldStop)
@@ -174,7 +171,7 @@ function refuteSuspects<State>(
 function beginJudgement<State>(
   specification: SequentialSpecification<State>,
   partition: ObjectPartition,
-  { shouldStop = () => false, configurations }: Limits,
+  { shouldStop = () => false, configurations, onViolation }: ReportingLimits,
   log?: TurnLog,
 ): PendingJudgement {
   const searcher = new Searcher(specification, partition, shouldStop, log)
@@ -183,7 +180,8 @@ function beginJudgement<State>(
   const rounds = (function* () {
     const outcome = yield* judgeInRounds(specification, partition, searcher, limits)
     if (outcome.type === 'legal') return valid(judged, outcome)
-    if (outcome.type === 'undecided') return unknown(outcome)
+    if (outcome.type === 'undecided') return unknown(outcome, passiveAdvice(specification))
+    onViolation?.('linearizable')
     return invalidResult(specification, partition.event, illegal(judged, outcome), shouldStop)
   })()
   return {
@@ -234,9 +232,18 @@ function disagreement(
   return new Error(`A bug in Faultline: ${algorithm} says ${isLegal ? 'legal' : 'illegal'}, and the search does not`)
 }
 
-function unknown({ why, count, total }: Undecided): CheckResult<LinearizabilityEvidence> {
+function unknown({ why, count, total }: Undecided, advice: string): CheckResult<LinearizabilityEvidence> {
   const objects = total === 1 ? 'the object was' : `${count} of ${total} objects were`
-  return { verdict: 'unknown', reason: `the search ended ${why}, and ${objects} neither proved nor refuted` }
+  return { verdict: 'unknown', reason: `the search ended ${why}, and ${objects} neither proved nor refuted${advice}` }
+}
+
+/** Without `isPassive`, the search tries every order of concurrent refusals. */
+function passiveAdvice<State>({ operations }: SequentialSpecification<State>): string {
+  const names = Object.entries(operations)
+    .filter(([, rules]) => rules.kind === 'update' && rules.isPassive === undefined && !isBuiltInOperation(rules))
+    .map(([name]) => name)
+  if (names.length === 0) return ''
+  return `; if a result of ${names.join(' or ')} can show that nothing changed, say so with isPassive, which shortens the search`
 }
 
 function valid<State>(judged: JudgementContext<State>, outcome: Legal): CheckResult<LinearizabilityEvidence> {

@@ -5,8 +5,8 @@
  * first.
  */
 
+import { withDoubts } from '../doubts/index.js'
 import { type History, type Operation, pairOperations } from '../history/index.js'
-import { checkAsRecorded } from '../history/own-specification/reread.js'
 import {
   coreOf,
   explainLinearizability,
@@ -24,7 +24,7 @@ import {
 import { Interrupted, type Problem, problemsOf, Search } from '../linearizability/search/index.js'
 import type { SequentialSpecification } from '../linearizability/specifications/index.js'
 import { expectSpecification } from '../linearizability/specifications/index.js'
-import { type CheckResult, type HistoryChecker, judgingWholeHistories, type Limits } from '../verdict.js'
+import { type CheckResult, type HistoryChecker, judgingWholeHistories, type ReportingLimits } from '../verdict.js'
 import { SequentialSearch } from './search.js'
 
 const CONFIGURATIONS_DEFAULT = 2_000_000
@@ -44,18 +44,18 @@ export function sequential<State>(
   specification: SequentialSpecification<State>,
 ): HistoryChecker<LinearizabilityEvidence> {
   expectSpecification('sequential', specification)
-  return judgingWholeHistories({
+  const plain = judgingWholeHistories<LinearizabilityEvidence>({
     name: `sequentially consistent (${specification.name})`,
-    check: (given, limits = {}) =>
-      checkAsRecorded(specification, given, (history) => check(specification, history, limits)),
+    check: (history, limits = {}) => check(specification, history, limits),
     explain: explainLinearizability,
   })
+  return withDoubts(plain, { name: 'sequential', specification })
 }
 
 function check<State>(
   specification: SequentialSpecification<State>,
   history: History,
-  limits: Limits,
+  limits: ReportingLimits,
 ): CheckResult<LinearizabilityEvidence> {
   const operations = pairOperations(history)
   const shouldStop = limits.shouldStop ?? (() => false)
@@ -67,8 +67,9 @@ function check<State>(
     const search = new SequentialSearch(problems)
     const outcome = search.run(budget)
     if (outcome === 'legal') return valid(specification, problems, search.placed)
-    if (outcome === 'illegal') return invalid(specification, history, problems, search.longest, shouldStop)
-    return unknown(`after ${budget} configurations`)
+    if (outcome !== 'illegal') return unknown(`after ${budget} configurations`)
+    limits.onViolation?.('sequential')
+    return invalid(specification, history, problems, search.longest, shouldStop)
   } catch (error) {
     if (error instanceof Interrupted) return unknown('when told to stop')
     throw error

@@ -1,6 +1,8 @@
 /** Checkers for the session guarantees, individually or combined. */
 import { ArgumentError, checkOptionNames, describeArgument, knownName, normalizeName } from '../../kernel/base/index.js'
-import type { History, RecordedTransactions } from '../history/index.js'
+import { applyDoubts, checkedRecording, withDoubts } from '../doubts/index.js'
+import type { FormatDefaults, History, RecordedTransactions } from '../history/index.js'
+import { originOf } from '../history/origins.js'
 import type { CheckResult, HistoryChecker, Limits } from '../verdict.js'
 import {
   type SessionEvidence,
@@ -10,7 +12,13 @@ import {
   sessionPassEvidence,
 } from './evidence.js'
 import { explainSessions, reasonOf } from './explain.js'
-import { logFromHistory, logFromTransactions, type SessionOptions, type WriteOrder } from './from-history.js'
+import {
+  hasTransactions,
+  logFromHistory,
+  logFromTransactions,
+  type SessionOptions,
+  type WriteOrder,
+} from './from-history.js'
 import type { GuaranteeEncoder } from './guarantee.js'
 import { judgeSessions } from './judge.js'
 import { monotonicReads } from './monotonic-reads.js'
@@ -18,6 +26,7 @@ import { monotonicWrites } from './monotonic-writes.js'
 import { readYourWrites } from './read-your-writes.js'
 import { findWrites, isFlaw } from './reads-from.js'
 import type { SessionLog } from './session-log.js'
+import { checkCertainEvents, checkCertainTransactions } from './unknown-writes.js'
 import { writesFollowReads } from './writes-follow-reads.js'
 
 const encoders: Readonly<Record<SessionGuarantee, GuaranteeEncoder>> = {
@@ -56,12 +65,29 @@ export function sessionGuarantees(
   })
   const all = known.length === Object.keys(encoders).length
   const check = (log: SessionLog, limits: Limits = {}) => checkLog(log, known, options.order ?? 'any', limits)
-  return {
-    name: all ? 'session-guarantees' : known.join(' and '),
-    check: (history: History, limits) => check(logFromHistory(history, options), limits),
-    checkTransactions: (recorded, limits) => check(logFromTransactions(recorded, options), limits),
+  const name = all ? 'session-guarantees' : known.join(' and ')
+  const checkTransactions: SessionChecker['checkTransactions'] = (recorded, limits) =>
+    checkCertainTransactions(recorded, (certain) => check(logFromTransactions(certain, options), limits))
+  const checkEvents = (history: History, defaults: FormatDefaults, limits?: Limits): CheckResult<SessionEvidence> => {
+    if (!hasTransactions(history)) return check(logFromHistory(history, options), limits)
+    const { initial = defaults.initial ?? null } = options
+    return checkCertainEvents(history, defaults, (certain) =>
+      check(logFromHistory(certain, { ...options, initial }), limits),
+    )
+  }
+  const plain: SessionChecker = {
+    name,
+    check: (history, limits) => checkEvents(history, {}, limits),
+    checkTransactions: (recorded, limits) => {
+      const origin = originOf(recorded)
+      if (origin === undefined) return checkTransactions(recorded, limits)
+      return applyDoubts<SessionEvidence>(checkedRecording(origin.recorded), { name }, () =>
+        checkTransactions(recorded, limits),
+      )
+    },
     explain: explainSessions,
   }
+  return withDoubts(plain, { name }, ({ events, defaults }, limits) => checkEvents(events, defaults, limits))
 }
 
 function knownGuarantees(given: unknown): SessionGuarantee[] {

@@ -68,6 +68,9 @@ export function logFromHistory(history: History, options: SessionOptions): Sessi
   return builder.build()
 }
 
+export const hasTransactions = (history: History): boolean =>
+  history.some(({ value = null }) => isTransaction(value)) && areTransactions(pairOperations(history))
+
 /** Detects transactions from the first operation's value. An empty list is ambiguous, so its name then decides. */
 function areTransactions([first]: readonly Operation[]): boolean {
   if (first === undefined) return false

@@ -17,8 +17,8 @@ import {
   type SessionChecker,
   sessionCheckers,
 } from '../../checkers/index.js'
+import { checkBothReadings, checkedRecording, impliedOptions, withoutDoubts } from '../../checkers/internal.js'
 import { UsageError, unknownName } from '../platform/errors.js'
-import { checkBothReadings } from './ambiguous-results.js'
 import { families } from './flags.js'
 
 type FamilyCheck = keyof typeof families
@@ -77,11 +77,11 @@ export function judgeFamily(recorded: Recorded, request: FamilyRequest, shouldSt
   const takesInitial = initial !== undefined && OPTIONS[check]?.initial !== undefined
   const options = {
     ...(check in sessionCheckers ? semantics : {}),
-    ...(check === 'bank' && hasRecordedFinalReads(recorded) ? { finalBalances: true } : {}),
+    ...(recorded.kind === 'events' ? impliedOptions(check, checkedRecording(recorded)) : {}),
     ...(takesInitial ? checkerOptions(check, JSON.stringify({ initial })) : {}),
     ...checkerOptions(check, request.options),
   }
-  const checker = (families[check] as (options: object) => HistoryChecker<Evidence>)(options)
+  const checker = withoutDoubts((families[check] as (options: object) => HistoryChecker<Evidence>)(options))
   const limits = { shouldStop }
   try {
     if (check in sessionCheckers && isTransactional(recorded)) {
@@ -104,16 +104,13 @@ export function judgeFamily(recorded: Recorded, request: FamilyRequest, shouldSt
       })
     }
     const result =
-      check in sessionCheckers ? checker.check(recorded.history, limits) : checkBothReadings(checker, recorded, limits)
+      check in sessionCheckers
+        ? checker.check(recorded.history, limits)
+        : checkBothReadings(checker, checkedRecording(recorded), limits)
     return { operations: recorded.operations, result, ...explanationOf(checker, result, recorded.lines) }
   } catch (error) {
     throw error instanceof HistoryError ? locate(error, recorded) : error
   }
-}
-
-/** The final reads of `record` see the latest state. Those of other tools may be stale. */
-function hasRecordedFinalReads(recorded: Recorded): boolean {
-  return recorded.kind === 'events' && recorded.defaults.recording !== undefined && recorded.table.finals.size > 0
 }
 
 export function explanationOf(

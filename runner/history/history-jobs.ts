@@ -35,7 +35,7 @@ declare module '../workers/messages.js' {
     share: TurnResult
   }
   interface ProgressByJob {
-    /** The isolation levels that are decided so far. */
+    /** What is decided so far. */
     history: FileOutcome
   }
 }

@@ -1,7 +1,7 @@
 /** Suggests `--initial` for a violation that an initial value may explain, after checking the history with it. */
 import { HistoryError } from '../../checkers/history/index.js'
-import { findInitialValues, type Recorded } from '../../checkers/history/internal.js'
-import { quoteShellWord, showValue, type Value } from '../../kernel/base/index.js'
+import { describeInitialValues, findInitialValues, type Recorded } from '../../checkers/history/internal.js'
+import { quoteShellWord, type Value } from '../../kernel/base/index.js'
 import { isModelFile } from '../loading/model-specifier.js'
 import { UsageError } from '../platform/errors.js'
 import type { HistoryJudgement, HistoryTask } from './outcome.js'
@@ -19,15 +19,16 @@ export async function adviseInitialValue(
   if (result.verdict !== 'invalid' || recorded.kind !== 'events' || initial !== undefined) return []
   // The recorder verifies the initial state, and a user's specification has its own.
   if (recorded.defaults.recording !== undefined || isModelFile(model)) return []
-  const found = findInitialValues(recorded)
+  const found = findInitialValues(recorded.history, recorded.defaults)
   if (found === undefined) return []
-  const { value, line, isBeforeWrites, candidates } = found
-  const read = `${showValue(value)} was read in line ${line}, ${isBeforeWrites ? 'before any write' : 'and never written'}`
-  for (const candidate of candidates) {
-    if (await isViolatedWith(candidate, task, recheck)) continue
-    return [`${read} (if it was there from the start, judge with ${flagFor(candidate)})`]
-  }
-  return isBeforeWrites ? [`${read}, but the check also fails with ${flagFor(candidates[0]!)}`] : []
+  let passing: Value | undefined
+  for (const candidate of found.candidates)
+    if (passing === undefined && !(await isViolatedWith(candidate, task, recheck))) passing = candidate
+  // A check that was stopped has shown nothing.
+  if (task.shouldStop()) return []
+  const place = ` in line ${recorded.lines[found.position]}`
+  const note = describeInitialValues(found, passing, { place, option: flagFor })
+  return note === undefined ? [] : [note]
 }
 
 async function isViolatedWith(initial: Value, task: HistoryTask, recheck: Recheck): Promise<boolean> {

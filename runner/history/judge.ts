@@ -24,6 +24,7 @@ import {
   type HistoryTask,
   type JudgedFile,
   partialJudgement,
+  unexplainedViolation,
 } from './outcome.js'
 import { ownSpecificationOf } from './specification.js'
 import { judgeTransactions, type TransactionsOutcome } from './transactions.js'
@@ -37,7 +38,11 @@ export async function judgeHistoryFile(task: HistoryTask): Promise<JudgedFile> {
   const report: ReportPartial = (partial) =>
     task.onProgress?.(judgedFileOf(limitToCoverage(partial, recorded, task), recorded, task, begin))
   const covered = limitToCoverage(await judgeOrRefuse(recorded, task, report), recorded, task)
-  const advice = await adviseInitialValue(covered, recorded, task, (other) => judgeRecorded(recorded, other))
+  const advice = await adviseInitialValue(covered, recorded, task, (other) => {
+    // The check with another initial value may outlast a time limit.
+    task.onProgress?.(judgedFileOf(covered, recorded, task, begin))
+    return judgeRecorded(recorded, other)
+  })
   return judgedFileOf(covered, recorded, task, begin, advice)
 }
 
@@ -95,7 +100,7 @@ function judgeRecorded(
   if (familyChecks.includes(check)) return judgeByFamily(recorded, check, task)
   if (flags.options !== undefined && check !== ALL) throw new UsageError(`expected no --options with --check ${check}`)
   if (isolationChecks.includes(check)) return judgeIsolation(recorded, check, task, report)
-  if (recorded.kind === 'events') return judgeOperations(recorded, check, task)
+  if (recorded.kind === 'events') return judgeOperations(recorded, check, task, report)
   throw new UsageError(
     `expected --check all, or a level of isolation, for ${source.file}, got ${check}: its format (${recorded.format}) ` +
       'records only the order of transactions in each session, not when they happened',
@@ -135,6 +140,13 @@ function judgeIsolation(
     const { result, steps } = isolation
     return { checker: check, model: transactions.type, operations: steps, result, isolation }
   }
+  // After the first violation, the reports of the levels have the verdict, and say more.
+  let isViolated = false
+  const onViolation = (level: string): void => {
+    const steps = transactions.transactions.reduce((sum, { accesses }) => sum + accesses.length, 0)
+    if (!isViolated) report?.(unexplainedViolation(level, transactions.type, steps))
+    isViolated = true
+  }
   const isolation = judgeTransactions(
     transactions,
     {
@@ -144,7 +156,7 @@ function judgeIsolation(
       keys: check === ALL ? checkerOptions(ALL, flags.options) : {},
       eventLines: recorded.kind === 'events' ? recorded.lines : undefined,
     },
-    shouldStop,
+    { shouldStop, onViolation },
     report && ((partial) => report(judgementOf(partial))),
   )
   return judgementOf(isolation)

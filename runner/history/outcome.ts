@@ -45,7 +45,7 @@ export interface HistoryTask {
   readonly shouldStop: () => boolean
   /** Called with the number of operations, before the check starts. */
   readonly onRead: (operations: number) => void
-  /** Called with the isolation levels that are decided so far, in case the check does not get to return them. */
+  /** Called with what is decided so far, in case the check does not get to return it: a violation, or some isolation levels. */
   readonly onProgress?: (partial: JudgedFile) => void
 }
 
@@ -66,4 +66,12 @@ export const partialJudgement = (checker: string): HistoryJudgement => ({
   model: '',
   operations: 0,
   result: { verdict: 'unknown', reason: 'this shard did not check the whole history' },
+})
+
+/** The judgement that stands if the check is ended while it shrinks a violation. */
+export const unexplainedViolation = (checker: string, model: string, operations: number): HistoryJudgement => ({
+  checker,
+  model,
+  operations,
+  result: { verdict: 'invalid', reason: 'the violation is certain, but the check ended before it was explained' },
 })

@@ -22,6 +22,7 @@ import {
   type IsolationResult,
   type Lattice,
 } from '../../checkers/index.js'
+import type { ReportingLimits } from '../../checkers/internal.js'
 import { explainAnomaly, type KeyAssumptions } from '../../checkers/isolation/anomalies/index.js'
 import { type CoreTransaction, hiddenStepCount, stepText } from '../../checkers/isolation/explanation/index.js'
 import { judgeLattice, judgeLevel } from '../../checkers/isolation/index.js'
@@ -87,7 +88,7 @@ interface TransactionsRequest {
 export function judgeTransactions(
   given: RecordedTransactions,
   request: TransactionsRequest,
-  shouldStop: () => boolean,
+  limits: ReportingLimits,
   onProgress?: (partial: TransactionsOutcome) => void,
 ): TransactionsOutcome {
   const recorded = applyFlags(given, request)
@@ -101,7 +102,7 @@ export function judgeTransactions(
   const createNamer = eventNamer(recorded, request.eventLines)
   const part = (evidence: IsolationEvidence) => partOf(recorded, evidence, createNamer)
   if (request.check !== ALL) {
-    const result = judgeLevel(seen, request.check as IsolationLevel, definition, { shouldStop })
+    const result = judgeLevel(seen, request.check as IsolationLevel, definition, limits)
     return { ...counts, result, parts: result.verdict === 'invalid' ? [part(result.evidence!)] : [], anomalies: [] }
   }
   const outcomeOf = (lattice: Lattice): TransactionsOutcome => {
@@ -115,7 +116,7 @@ export function judgeTransactions(
     return { ...counts, result: resultOf(lattice), lattice, parts: violations.map(part), anomalies }
   }
   const report = (partial: Lattice) => onProgress?.(outcomeOf(partial))
-  return outcomeOf(judgeLattice(seen, definition, { shouldStop }, request.keys, report))
+  return outcomeOf(judgeLattice(seen, definition, limits, request.keys, report))
 }
 
 function applyFlags(recorded: RecordedTransactions, { isNilWildcard }: TransactionsRequest): RecordedTransactions {

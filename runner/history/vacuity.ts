@@ -1,7 +1,7 @@
 /** Withdraws the pass of a history that could not have failed. */
 import type { Recorded } from '../../checkers/history/internal.js'
-import type { Lattice } from '../../checkers/index.js'
 import { vacuityOf, vacuousResult } from '../../checkers/internal.js'
+import { undecidedLattice } from '../../checkers/isolation/index.js'
 import type { HistoryJudgement } from './outcome.js'
 
 const OK = 1
@@ -21,8 +21,3 @@ const hasSuccess = (recorded: Recorded): boolean =>
   recorded.kind === 'events'
     ? recorded.table.types.subarray(0, recorded.table.length).includes(OK)
     : recorded.transactions.some(({ status }) => status === 'committed')
-
-function undecidedLattice(lattice: Lattice, result: ReturnType<typeof vacuousResult>): Lattice {
-  const { verdict } = result
-  return { ...lattice, verdict, strongest: [], levels: lattice.levels.map(({ level }) => ({ level, verdict, result })) }
-}

@@ -20,7 +20,18 @@ const [INVOKE, OK] = [0, 1]
 const NO_INVOCATION = -1
 
 /** Operations that store their argument. */
-const WRITES = ['write', 'put', 'append', 'add', 'insert', 'enqueue', 'push', 'send', 'publish', 'cas']
+export const STORING_OPERATIONS: readonly string[] = [
+  'write',
+  'put',
+  'append',
+  'add',
+  'insert',
+  'enqueue',
+  'push',
+  'send',
+  'publish',
+  'cas',
+]
 /** Operations that take no argument and return a value. */
 const READS = ['read', 'get', 'peek', 'dequeue', 'pop', 'poll', 'receive', 'deliver', 'drain']
 
@@ -28,7 +39,7 @@ const READS = ['read', 'get', 'peek', 'dequeue', 'pop', 'poll', 'receive', 'deli
 export function completeWrites(collector: Collector): string | undefined {
   const { table, own } = collector
   const { types, processes, values, names, lines, length } = table
-  const writes = new Set(WRITES.map((name) => table.codeOf(name)))
+  const writes = new Set(STORING_OPERATIONS.map((name) => table.codeOf(name)))
   const open = new ByProcess(length, NO_INVOCATION)
   const differing: string[] = []
   for (let at = 0; at < length; at += 1) {

@@ -94,6 +94,20 @@ export function reportsFailure(value: Value): boolean {
   return value === false || (typeof value === 'string' && FAILURE.test(value))
 }
 
+/** The fields in which drivers count the rows that a statement changed. */
+const CHANGE_FIELD =
+  /^(rowcount|rowsaffected|affectedrows|changes|count|modifiedcount|matchedcount|numupdatedrows|swapped)$/
+
+/** Whether a driver's answer says that no row changed. It may be an instance of a class. */
+export const countsNoChange = (answer: object): boolean =>
+  Object.entries(answer).some(([name, value]) => CHANGE_FIELD.test(plainName(name)) && [0, 0n, false].includes(value))
+
+/** Like `reportsFailure`, except that a status counts only if it is known to mean a failure, as 409 does and `queued` does not. */
+export function reportsKnownFailure(fields: Readonly<Record<string, Value>>): boolean {
+  const isStatus = (name: string): boolean => meaningOf(name) === 'status' || meaningOf(name) === 'code'
+  return Object.entries(fields).some(([name, value]) => deniesSuccess(isStatus(name) ? 'code' : name, value))
+}
+
 function deniesSuccess(name: string, value: Value): boolean {
   if (value === null || value === '') return false
   switch (meaningOf(name)) {

@@ -1,11 +1,19 @@
 /** Finds mistakes in a user's specification that would let a wrong history pass. */
-import { getOrInsert, type Value } from '../../../kernel/base/index.js'
+import { getOrInsert, type History, type Value } from '../../../kernel/base/index.js'
 import { captureStack, inspectResultUse, type ResultUse } from '../../../kernel/user-code/source/index.js'
 import { isBuiltInOperation } from '../built-in.js'
 import type { Operation } from '../operation.js'
-import { type Call, isRejection, type OperationSpecification, type reject, watchRejections } from '../specification.js'
-import type { SpecificationProbe } from './probe.js'
-import type { Sample } from './sample.js'
+import {
+  type Call,
+  isRejection,
+  type OperationSpecification,
+  type reject,
+  type SequentialSpecification,
+  watchRejections,
+} from '../specification.js'
+import { EventTable } from '../table.js'
+import { SpecificationProbe } from './probe.js'
+import { type Sample, sampleOf } from './sample.js'
 
 const OTHER_RESULTS: readonly Value[] = [null, true, false, -1]
 const STEP_FRAMES_MAX = 6
@@ -22,6 +30,20 @@ export function findStepMistake(probe: SpecificationProbe, sample: Sample, isOne
     isOneOfMany &&
     Object.entries(probe.specification.operations).some(([f, { kind }]) => kind !== 'write' && !sample.calls.has(f))
   return findLostRejection(probe, sample, lacksObserver) ?? findUpdateOfAllKeys(probe, sample, lacksObserver)
+}
+
+/** Like `findStepMistake`, for events that were not read for this specification. */
+export function findMistakeOnEvents(
+  specification: SequentialSpecification<unknown>,
+  events: History | EventTable,
+  isOneOfMany: boolean,
+): string | undefined {
+  // A search checks every history of a model, so skip a specification that only adds writes to a single built-in object.
+  const hasKeys = events instanceof EventTable ? events.keys !== undefined : events.some(({ key }) => key !== undefined)
+  const rules = Object.values(specification.operations)
+  if (!hasKeys && rules.every((each) => each.kind === 'write' || isBuiltInOperation(each))) return undefined
+  const probe = new SpecificationProbe(specification)
+  return findStepMistake(probe, sampleOf(events, probe), isOneOfMany)
 }
 
 /**

@@ -5,7 +5,7 @@
  * and unwrapped values, and then gets those. Whatever such a rewriting hides from it is kept in `loss`.
  */
 import { sameValue, showValue, type Value } from '../../../kernel/base/index.js'
-import { isBuiltInOperation, isBuiltInSpecification } from '../built-in.js'
+import { isBuiltInOperation, isOwnSpecification } from '../built-in.js'
 import { isNoAnswerError, isNotFoundError, mayBeRefusal } from '../error-texts.js'
 import { isReadName } from '../formats/fields.js'
 import type { Call, OperationSpecification, SequentialSpecification } from '../specification.js'
@@ -47,11 +47,7 @@ export class OwnReading {
 
   /** Returns `undefined` if the conventions of the built-in specifications apply. */
   static of(specification: SequentialSpecification<unknown> | undefined): OwnReading | undefined {
-    if (specification === undefined) return undefined
-    const { asRecorded, operationName } = specification
-    return asRecorded || operationName || !isBuiltInSpecification(specification)
-      ? new OwnReading(specification)
-      : undefined
+    return specification !== undefined && isOwnSpecification(specification) ? new OwnReading(specification) : undefined
   }
 
   rulesOf(f: string): OperationSpecification<unknown> | undefined {

@@ -34,6 +34,8 @@ export interface IsolationEvidence extends Evidence {
   readonly contradiction?: Contradiction
   /** Names of the keys that edges refer to by number. */
   readonly keys: readonly Value[]
+  /** Sentences that follow the proof, such as a hint at a missing `initial`. */
+  readonly notes?: readonly string[]
 }
 
 export interface Subhistory {

@@ -20,6 +20,10 @@ export function explainIsolation(evidence: IsolationEvidence, naming: Naming = {
     transaction: 0,
     access: 0,
   })
+  return [...proofLines(evidence, naming), ...(evidence.notes ?? [])]
+}
+
+function proofLines(evidence: IsolationEvidence, naming: Naming): readonly string[] {
   const phrases = phrasesOf(evidence, naming)
   if (evidence.flaw !== undefined) return [explainFlaw(evidence.flaw, phrases, 'full')]
   if (evidence.contradiction === undefined) {
@@ -34,6 +38,13 @@ export function explainIsolation(evidence: IsolationEvidence, naming: Naming = {
 /** Like `explainIsolation`, for output that does not list the transactions itself. */
 export function explainWithTransactions(evidence: IsolationEvidence, naming: Naming = {}): readonly string[] {
   return [...introduceTransactions(evidence, naming), ...explainIsolation(evidence, naming)]
+}
+
+/** Like `explainWithTransactions`, for output that has no heading with the name of the anomaly. */
+export function explainWithAnomaly(evidence: IsolationEvidence, naming: Naming = {}): readonly string[] {
+  const { anomaly, notes = [] } = evidence
+  const name = anomaly === undefined ? [] : [`The anomaly is ${anomaly}.`]
+  return explainWithTransactions({ ...evidence, notes: [...name, ...notes] }, naming)
 }
 
 function contradictionLines(

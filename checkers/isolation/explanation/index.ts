@@ -15,7 +15,7 @@ export {
   type Subhistory,
   subhistoryOf,
 } from './evidence.js'
-export { explainIsolation, explainWithTransactions } from './explain.js'
+export { explainIsolation, explainWithAnomaly, explainWithTransactions } from './explain.js'
 export { minimise, partOfTransactions } from './minimise.js'
 export { anomalyName } from './naming.js'
 export { findNearbyRefutation } from './neighbours.js'

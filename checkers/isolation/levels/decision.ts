@@ -23,6 +23,8 @@ export type Decision =
       readonly reason: string
       /** Set if the cause is the history, so that a higher limit would not help. */
       readonly isUndecidable?: true
+      /** See `CheckResult`. */
+      readonly awaitsAnswer?: true
     }
 
 /** Decides one level. The caller has already checked for single-read flaws. */

@@ -23,6 +23,23 @@ export interface Incompleteness {
   readonly reason: string
   /** Returns observations with all reads, whose pass is certain, but whose violation is not. */
   readonly complete?: () => Observations
+  /** Present if unknown writes are the cause. */
+  readonly uncertain?: UnknownWriteCases
+}
+
+/** The last write of one register by one indeterminate transaction. */
+export interface UnknownWrite {
+  readonly writer: number
+  readonly key: Value
+  /** One value for each case that the reads can tell apart, the likeliest first. `undefined`: one that nobody read. */
+  readonly values: readonly (Value | undefined)[]
+}
+
+export interface UnknownWriteCases {
+  /** Lists the unknown writes of registers that some read may have seen, by key. Returns `undefined` if there are more than `max`. */
+  listWrites(max: number): readonly UnknownWrite[] | undefined
+  /** The history in which the first of `writes` have these values, without the reads that the others may explain. */
+  supposing(writes: readonly UnknownWrite[], values: readonly (Value | undefined)[]): TransactionHistory
 }
 
 export interface Observations {

@@ -8,12 +8,14 @@ import type { Access } from '../../history/transactions.js'
 import { ABORTED, type Columns, NO_STEP } from './columns.js'
 import type { FlawName } from './flaws.js'
 import { AMBIGUOUS_WRITER, INITIAL } from './observations.js'
+import { isUnrecorded } from './placeholders.js'
 
 export const UNRESOLVED = -3
 
 /** Whether a read may have seen a version with this value. */
 export function explainsRead(version: Value, { key, value, predicate, isOmitted }: Access): boolean {
-  return isOmitted ? !matchesRow(predicate!, key, version) : value !== undefined && sameValue(version, value)
+  if (isOmitted) return !matchesRow(predicate!, key, version) && !isUnrecorded(version)
+  return value !== undefined && sameValue(version, value)
 }
 
 /** Linked lists of write steps, newest first. */

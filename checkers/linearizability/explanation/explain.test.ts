@@ -1,9 +1,7 @@
 import { expect, test } from 'vitest'
 import type { History, HistoryEvent, Value } from '../../history/index.js'
 import type { SequentialSpecification } from '../../history/specification.js'
-import { EventTable } from '../../history/table.js'
 import { linearizable } from '../linearizable.js'
-import { ignoredResults } from '../specifications/ignored.js'
 import { specifications } from '../specifications/named.js'
 import { casRegister, kv } from '../specifications/registers.js'
 import { type NotLinearizableEvidence, stateText } from './evidence.js'
@@ -222,19 +220,6 @@ test('a semaphore without initial permits grants only as many as were released',
   const once = '1 invoke release\n1 ok release\n2 invoke acquire\n2 ok acquire'
   expect(semaphore.check(events(once)).verdict).toBe('valid')
   expect(semaphore.check(events(`${once}\n1 invoke acquire\n1 ok acquire`)).verdict).toBe('invalid')
-})
-
-test('mentions results that the specification ignores', () => {
-  const described = (lines: string) => {
-    const table = new EventTable()
-    for (const event of events(lines)) table.add(event, 1)
-    return ignoredResults(kv(), table)
-  }
-  const previous = '1 invoke put:x 80\n1 ok put:x 20'
-  expect(described(previous)).toBe('results of put (such as 20 for 80) are not looked at by kv')
-  expect(
-    described('1 invoke put:x 80\n1 ok put:x 80\n1 invoke put:x 1\n1 ok put:x\n1 invoke get:x\n1 ok get:x 1'),
-  ).toBeUndefined()
 })
 
 test('evidence survives JSON', () => {

@@ -4,6 +4,7 @@
  */
 
 import { checkOptionNames } from '../../../kernel/base/index.js'
+import { isRefusedSwap } from '../../history/built-in.js'
 import { isNotFoundError } from '../../history/error-texts.js'
 import { type Operation, sameValue, showValue, type Value } from '../../history/index.js'
 import {
@@ -49,7 +50,7 @@ export function register(options: RegisterOptions = {}): SequentialSpecification
 }
 
 /**
- * `read`, `write`, and `cas` with input `[expected, next]`. An `ok` cas succeeded, unless its output is `false`: then the
+ * `read`, `write`, and `cas` with input `[expected, next]`. An `ok` cas succeeded, unless its output is `false` or 0: then the
  * comparison failed.
  */
 export function casRegister(options: CasOptions = {}): SequentialSpecification {
@@ -142,7 +143,7 @@ function casCell(failed: 'ignored' | 'constrains' = 'ignored'): Cell {
     describe: (call) => {
       const [expected, next] = pair(call).map((value) => showValue(value))
       const target = call.key === undefined ? '' : `${showValue(call.key)}, `
-      return `cas(${target}${expected} → ${next})${call.output === false ? '→false' : ''}`
+      return `cas(${target}${expected} → ${next})${isRefusedSwap(call.output) ? `→${call.output}` : ''}`
     },
     isPassive: isRefused,
     // A refused cas depends on some other value being present, so it concerns all values.
@@ -155,12 +156,12 @@ function casCell(failed: 'ignored' | 'constrains' = 'ignored'): Cell {
 }
 
 function isRefused({ status, output }: Call): boolean {
-  return status === 'fail' || output === false
+  return status === 'fail' || isRefusedSwap(output)
 }
 
 /** Whether the comparison is known to have succeeded. */
 function didCompareSucceed({ status, output }: Call): boolean {
-  return status === 'ok' && output !== false
+  return status === 'ok' && !isRefusedSwap(output)
 }
 
 function pair({ input }: Call): readonly [Value, Value] {

@@ -139,7 +139,7 @@ function apply(
   // A set's add or remove that echoes its argument does not report whether the set changed.
   const isSilent = (f === 'add' || f === 'remove') && typeof reported !== 'boolean'
   if (result === ANY || isSilent) return [next]
-  if (f === 'cas') return (result === false) === (reported === false) ? [next] : undefined
+  if (f === 'cas') return (result === false) === (reported === false || reported === 0) ? [next] : undefined
   if (reference.name.includes('mutex') || reference.name === 'semaphore') return reported === false ? undefined : [next]
   return same(result, reported) ? [next] : undefined
 }

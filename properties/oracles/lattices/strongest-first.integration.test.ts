@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest'
 import type { HistoryEvent } from '../../../checkers/history/index.js'
 import { consistency, consistencyLevels } from '../../../checkers/index.js'
+import { asOwnHistory } from '../../../checkers/internal.js'
 import { strongestFirst } from './strongest-first.js'
 
 /** Sequential reads and writes by two clients. */
@@ -45,7 +46,7 @@ test('skips the checkers that a valid strongest level implies', () => {
   })
   const ask = (top: ReturnType<typeof checkerOf>) => {
     judged.length = 0
-    const history: HistoryEvent[] = []
+    const history = asOwnHistory([])
     for (const checker of strongestFirst(top, [checkerOf('weak', 'valid'), top])) checker.check(history)
     return [...judged]
   }

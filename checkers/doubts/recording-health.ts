@@ -2,9 +2,11 @@
  * Decides whether a history written by `record` tested enough for a pass to mean something. It uses only the file, so
  * `history` reaches the same verdict later.
  */
-import type { HistoryEvent, RecordedHistory, Value } from '../../checkers/history/index.js'
-import { expandRangeReads, isTransaction } from '../../checkers/history/internal.js'
-import { plural } from '../../checkers/tally/index.js'
+import type { HistoryEvent, Value } from '../history/index.js'
+import { expandRangeReads } from '../history/range-reads.js'
+import { isTransaction } from '../history/steps.js'
+import { plural } from '../tally/index.js'
+import type { CheckedHistory } from './checked-history.js'
 
 const SUCCESSES_MIN = 10
 const SUCCESS_SHARE_MIN = 0.05
@@ -33,26 +35,17 @@ interface Activity {
   readonly essentials: Map<string, boolean>
 }
 
-export interface RecordingHealth {
-  /** Why a pass would say too little. Completes "no violation was found, but". */
-  readonly problem: string | undefined
-  readonly notes: readonly string[]
-}
-
-/** O(events). Other histories have no problem and no notes. */
-export function assessRecording({ table, defaults: { recording, stopped } }: RecordedHistory): RecordingHealth {
+/** Returns why a pass would say too little. Completes "no violation was found, but". O(events). */
+export function findRecordingProblem({ view, defaults: { recording, stopped } }: CheckedHistory): string | undefined {
   const incomplete = stopped === undefined ? undefined : `the recording is incomplete: ${stopped}`
-  if (recording === undefined) return { problem: incomplete, notes: [] }
+  if (recording === undefined) return incomplete
   const activity: Activity = {
     ...{ invoked: 0, succeeded: 0, hasRead: false, hasWritten: false, hasObserved: false },
     ...{ firstInvokedAt: undefined, lastInvokedAt: 0, lastWrittenAt: 0, lastReadAt: undefined },
     ...{ lastError: undefined, isFinalReadOk: undefined, unreadKeys: new Set(), essentials: new Map() },
   }
-  for (let at = 0; at < table.length; at += 1) addEvent(activity, table.event(at))
-  return {
-    problem: activity.isFinalReadOk === false ? findProblem(activity) : (incomplete ?? findProblem(activity)),
-    notes: recording.notes,
-  }
+  for (let at = 0; at < view.length; at += 1) addEvent(activity, view.event(at))
+  return activity.isFinalReadOk === false ? findProblem(activity) : (incomplete ?? findProblem(activity))
 }
 
 const isRead = (name: Value): boolean => name === 'r' || name === 'rp'

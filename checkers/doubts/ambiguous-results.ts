@@ -1,19 +1,21 @@
 /** Keeps a verdict from resting on an absent value, which may be a nil that was left out or a result that was not recorded. */
-import type { History, RecordedHistory } from '../../checkers/history/index.js'
-import { findAmbiguousResults } from '../../checkers/history/internal.js'
-import type { CheckResult, Evidence, HistoryChecker } from '../../checkers/index.js'
-import { plural } from '../../checkers/tally/index.js'
+import type { History } from '../history/index.js'
+import { findAmbiguousResults } from '../history/missing-results.js'
+import { plural } from '../tally/index.js'
+import type { CheckResult, Evidence, HistoryChecker, Limits } from '../verdict.js'
+import type { CheckedHistory } from './checked-history.js'
 
 /** Checks the history with such values as nil, and with their operations as indeterminate. Returns `unknown` unless both agree. */
-export function checkBothReadings(
-  checker: HistoryChecker<Evidence>,
-  { history, table, lines, defaults }: RecordedHistory,
-  limits: { readonly shouldStop: () => boolean },
-): CheckResult<Evidence> {
+export function checkBothReadings<E extends Evidence>(
+  checker: HistoryChecker<E>,
+  { view, defaults, placeOf }: CheckedHistory,
+  limits: Limits | undefined,
+): CheckResult<E> {
+  const { history } = view
   const asNil = checker.check(history, limits)
   // `record` writes every result that an adapter returns.
   if (asNil.verdict === 'unknown' || defaults.recording !== undefined) return asNil
-  const { positions, hasLastRead } = findAmbiguousResults(table)
+  const { positions, hasLastRead } = findAmbiguousResults(view)
   if (positions.length === 0) return asNil
   const asUnknown = checker.check(withIndeterminate(history, new Set(positions)), limits)
   if (asNil.verdict === 'invalid' && asUnknown.verdict === 'invalid') return asUnknown
@@ -24,7 +26,7 @@ export function checkBothReadings(
   const lacking = plural(positions.length, `successful ${history[first]!.f}`, 'has')
   return {
     verdict: 'unknown',
-    reason: `${lacking} no recorded result (first on line ${lines[first]}); record nil for one that found nothing`,
+    reason: `${lacking} no recorded result (first on ${placeOf(first)}); record nil for one that found nothing`,
   }
 }
 

@@ -1,0 +1,28 @@
+/** Finds content that a checker would misread, so that neither a pass nor a violation is reliable. */
+import { findBlankReads, findUnrecordedReads } from '../history/missing-results.js'
+import { plural } from '../tally/index.js'
+import type { CheckedHistory } from './checked-history.js'
+
+/** A user's specification decides for itself what a field or a missing result means. */
+export function findHistoryObstacle(checked: CheckedHistory): string | undefined {
+  const { ambiguousOutcome, unmodelled } = checked.defaults
+  if (ambiguousOutcome !== undefined || checked.findOwnDoubt !== undefined) return ambiguousOutcome
+  return unmodelled ?? describeUnrecordedReads(checked)
+}
+
+/** The checkers would take the placeholders of the request for reads of nil. */
+function describeUnrecordedReads({ view, placeOf }: CheckedHistory): string | undefined {
+  // Most histories have every result, which one cheap pass shows.
+  let lacksResult = false
+  view.forEachSuccess((at, invoked) => {
+    const output = view.valueAt(at)
+    lacksResult ||= output === undefined || (output === null && Array.isArray(view.valueAt(invoked)))
+  })
+  if (!lacksResult) return undefined
+  const { absent } = findBlankReads(view)
+  if (absent.length > 0)
+    return `${plural(absent.length, 'successful read', 'has')} no recorded result (first on ${placeOf(absent[0]!)})`
+  const positions = findUnrecordedReads(view)
+  if (positions.length === 0) return undefined
+  return `${plural(positions.length, 'committed transaction', 'has')} reads, but no recorded result (first on ${placeOf(positions[0]!)})`
+}
