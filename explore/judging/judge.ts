@@ -2,7 +2,7 @@
 
 import type { History } from '../../checkers/history/index.js'
 import type { CheckResult, HistoryChecker } from '../../checkers/index.js'
-import { findResultProblem, judgesWholeHistories } from '../../checkers/internal.js'
+import { asOwnHistory, findResultProblem, judgesWholeHistories } from '../../checkers/internal.js'
 import { getOrInsert, suggestName } from '../../kernel/base/index.js'
 import {
   classifyProperty,
@@ -215,12 +215,15 @@ export class Judge {
     }
     const known = verdicts.get(id)
     if (known) return known
-    if (this.#lastHistory?.id !== id) this.#lastHistory = { id, events: this.system.histories.eventsOf(id) }
+    if (this.#lastHistory?.id !== id)
+      this.#lastHistory = { id, events: asOwnHistory(this.system.histories.eventsOf(id)) }
     const result = this.#check(checker, this.#lastHistory.events)
     const problem = findResultProblem(checker.name, result)
     if (problem !== undefined) throw new ModelError(this.system.cluster.guards.model, problem)
-    verdicts.set(id, result)
-    return result
+    const vacuous = result.verdict === 'valid' ? result.vacuousInSearch : undefined
+    const counted = vacuous === undefined ? result : { ...result, vacuous }
+    verdicts.set(id, counted)
+    return counted
   }
 
   #check(checker: HistoryChecker, events: History): CheckResult {

@@ -17,6 +17,7 @@ import { type RowAnswer, SEEN } from '../../engine/engine.js'
 import { VacuityDetector } from '../../judging/coverage/vacuity.js'
 import type { Judge } from '../../judging/judge.js'
 import { GeneralStepJudge, NodeStepJudge, type StepJudge } from '../../judging/steps/index.js'
+import { awaitsAnswer } from '../../liveness/progress/index.js'
 import {
   matchCode,
   NO_MATCH,
@@ -37,6 +38,8 @@ export class ClusterMonitor extends PropertyMonitor<AnyProperty> {
   quiescentStates = 0
   /** Indices of the states that only timers or recoveries keep from being quiescent. Collected likewise. */
   readonly resting = new Int32Vector()
+  /** The history properties for which some state awaited an answer. The progress check decides those states. */
+  readonly awaitingAnswers = new Set<AnyProperty>()
 
   constructor(
     readonly judge: Judge,
@@ -128,7 +131,8 @@ export class ClusterMonitor extends PropertyMonitor<AnyProperty> {
     const { judge, model } = this
     return () => {
       const result = judge.verdict(checker, model.state())
-      if (result.verdict === 'unknown') tally.undecided ??= result.reason
+      if (awaitsAnswer(result)) this.awaitingAnswers.add(tally.property)
+      else if (result.verdict === 'unknown') tally.undecided ??= result.reason
       if (result.verdict === 'valid') tally.vacuous ??= result.vacuous
       const isNonVacuous = result.verdict === 'valid' && result.vacuous === undefined
       const answer = result.verdict === 'invalid' ? SEEN : isNonVacuous ? NON_VACUOUS : NO_MATCH

@@ -1,6 +1,6 @@
 /** Presents the states of an explicit search of a protocol to the progress check. */
-import { isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
-import type { AnyView, Run, System } from '../../../kernel/index.js'
+import { isHistoryProperty, isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
+import type { AnyView, Run, State, System } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { LivenessProperty } from '../../../properties/internal.js'
 import { concretiseLasso, withoutTimeoutBound } from '../../liveness/graph/index.js'
@@ -9,6 +9,9 @@ import type { CandidateList, ProgressChecker } from '../../liveness/progress/ind
 import type { States } from '../../state-space/states.js'
 import type { ClusterMonitor } from './cluster-monitor.js'
 import type { ReducedSpace } from './reduction/index.js'
+
+/** A search that ends at a limit proves nothing, so this many of its states stand in for all that await an answer. */
+const SAMPLED_STATES = 1_000
 
 export interface EndedSearch {
   readonly set: States
@@ -44,6 +47,15 @@ export function checkProgress(model: SearchedProtocol, { set, limit, statesMax, 
   }
   const open = model.properties.filter((each) => isQuiescenceProperty(each) && !violated.includes(each.name))
   progress.checkFinally(open, space, poll)
+  // From the last state to the first, since most probes then end at a successor that is already settled.
+  const someState = (test: (state: State) => boolean): boolean => {
+    const stride = space.isComplete ? 1 : Math.ceil(set.size / SAMPLED_STATES)
+    for (let index = set.size - 1; index >= 0; index -= stride) if (test([...set.read(index)])) return true
+    return false
+  }
+  for (const property of model.properties.filter(isHistoryProperty))
+    if (monitor.awaitingAnswers.has(property) && !violated.includes(property.name))
+      progress.checkAnswers(property, someState, poll)
   if (frontiers.length === 0) return
   // The runs to the frontiers overlap, so one system spares most calls of handlers.
   const unbounded = withoutTimeoutBound(progress.judge.system)

@@ -1,5 +1,6 @@
 /** The symbolic model checker: runs one search of a protocol, confirms its findings by real runs, and reports. */
 import {
+  isHistoryProperty,
   isLiveness,
   isQuiescenceProperty,
   isReachability,
@@ -16,7 +17,7 @@ import { checkedTrace, reachedTrace } from '../../judging/recorded.js'
 import type { ShortestOptions } from '../../judging/results.js'
 import { type SearchError, toSearchError } from '../../judging/search-error.js'
 import { refinementActivityOf } from '../../judging/steps/index.js'
-import { ProgressChecker } from '../../liveness/progress/index.js'
+import { awaitsAnswer, ProgressChecker } from '../../liveness/progress/index.js'
 import { withSchedule } from '../../state-space/path.js'
 import type { TraceBuilder } from '../explicit/counterexample.js'
 import type { SearchAttempt } from '../explicit/model-checker.js'
@@ -29,7 +30,7 @@ import { exceededBudget } from './budget.js'
 import { StoreFull } from './diagram/index.js'
 import { type DecidingState, SymbolicMonitor } from './monitor.js'
 import { PathFinder } from './path-finder.js'
-import { listStates } from './progress.js'
+import { listStates, someStateOf } from './progress.js'
 import { NOT_MEASURED, type SymbolicOptions, UNSUPPORTED_LIVENESS } from './report.js'
 import { SymbolicSpace } from './space.js'
 import { SymbolicStepMonitor } from './step-monitor.js'
@@ -241,6 +242,13 @@ export class SymbolicChecker implements SearchAttempt {
     }
     const open = this.properties.filter((each) => isQuiescenceProperty(each) && !this.#witnesses.has(each.name))
     this.#progress.checkFinally(open, searched, space.options.poll)
+    for (const property of this.properties.filter(isHistoryProperty)) {
+      if (!this.#monitor.awaitingAnswers.has(property) || this.#witnesses.has(property.name)) continue
+      const awaiting = space.contexts.all.filter(({ state }) =>
+        awaitsAnswer(this.#judge.verdict(property.checker, state)),
+      )
+      this.#progress.checkAnswers(property, (test) => someStateOf(space, awaiting.reverse(), test), space.options.poll)
+    }
   }
 
   #stop(reason: string): void {

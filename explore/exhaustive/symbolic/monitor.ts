@@ -14,6 +14,7 @@ import type { BudgetName } from '../../../kernel/system/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { VacuityDetector } from '../../judging/coverage/vacuity.js'
 import type { Judge } from '../../judging/judge.js'
+import { awaitsAnswer } from '../../liveness/progress/index.js'
 import type { StateFinding } from '../explicit/property-monitor.js'
 import { LETTER } from './alphabet.js'
 import type { StateContext } from './contexts.js'
@@ -48,6 +49,8 @@ export class SymbolicMonitor {
   readonly budgetsSpent: Record<string, number>
   /** The finite budgets that some state has used. */
   readonly budgetsDecremented = new Set<BudgetName>()
+  /** The history properties for which some state awaited an answer. The progress check decides those states. */
+  readonly awaitingAnswers = new Set<AnyProperty>()
   readonly #watched: readonly WatchedProperty[]
   /** The undecided properties. */
   #open: readonly WatchedProperty[]
@@ -207,7 +210,8 @@ export class SymbolicMonitor {
     words: WordSet,
   ): readonly number[] | undefined {
     if (result?.verdict === 'invalid') return this.space.sets.firstWord(words)
-    if (result?.verdict === 'unknown') watched.undecided ??= result.reason
+    if (result !== undefined && awaitsAnswer(result)) this.awaitingAnswers.add(watched.property)
+    else if (result?.verdict === 'unknown') watched.undecided ??= result.reason
     if (result?.verdict === 'valid' && result.vacuous !== undefined) watched.vacuous ??= result.vacuous
     for (const search of watched.searches) {
       const word = search.find(context, words)

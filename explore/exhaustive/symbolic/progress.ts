@@ -25,3 +25,17 @@ export function listStates(
   }
   return { size: states.length, at: (position) => ({ state: states[position]!, run: () => runTo(states[position]!) }) }
 }
+
+/** Maximum number of states that are tested one by one, without being kept. */
+const TESTED_STATES_MAX = 10_000_000
+
+/** Whether a state of the contexts passes the test. Returns `undefined` if they are too many. */
+export function someStateOf(
+  space: SymbolicSpace,
+  contexts: readonly StateContext[],
+  test: (state: State) => boolean,
+): boolean | undefined {
+  const { sets } = space
+  if (contexts.reduce((sum, { words }) => sum + sets.count(words), 0) > TESTED_STATES_MAX) return undefined
+  return contexts.some((context) => sets.someWord(context.words, (word) => test(space.stateOf(context, word))))
+}

@@ -2,7 +2,8 @@
 
 import seedrandom from 'seedrandom'
 import { RECOVERIES, recoveriesNeeded } from '../../../kernel/base/events/index.js'
-import { type AnyView, catchModelError, Run, type System } from '../../../kernel/index.js'
+import type { PropertyJudgedOn } from '../../../kernel/base/property-kinds/index.js'
+import { type AnyView, catchModelError, Run, type State, type System } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { LivenessProperty } from '../../../properties/internal.js'
 import type { Trace } from '../../../traces/index.js'
@@ -13,6 +14,7 @@ import { DEPTH_DEFAULT } from '../../walks/schedules.js'
 import { walk } from '../../walks/walk.js'
 import type { LassoRun } from '../graph/concretise.js'
 import { lassoTrace } from '../graph/lasso-trace.js'
+import { AnswerProbe } from './answers.js'
 import { alwaysDrains, alwaysSettles } from './draining.js'
 import { type FoundStall, findStalls, type StallCandidate } from './finder.js'
 import { hasObligation } from './goal.js'
@@ -74,6 +76,7 @@ export class ProgressChecker {
   readonly #lassos = new Map<string, { readonly lasso: LassoRun; readonly property: LivenessProperty<AnyView> }>()
   readonly #stalls = new Map<string, FoundStall & { readonly property: AnyProperty }>()
   readonly #probedStates = new Map<string, number>()
+  readonly #unanswered = new Map<string, string>()
   /** The ends of random runs, which all liveness properties share. */
   #deeper: readonly StallCandidate[] | undefined
   #cycleTables: CycleTables | undefined
@@ -96,6 +99,27 @@ export class ProgressChecker {
       for (const { name } of properties) this.#probedStates.set(name, sample.length)
       this.#check(properties, () => sample, poll, true)
     }
+  }
+
+  /**
+   * Call it for a history property if some state awaited an answer.
+   * @param someState tests at least all those states until one passes, or returns `undefined` if they are too many
+   */
+  checkAnswers(
+    { name, checker }: PropertyJudgedOn<AnyProperty, 'histories'>,
+    someState: (test: (state: State) => boolean) => boolean | undefined,
+    poll: () => void,
+  ): void {
+    const probe = new AnswerProbe(this.judge, checker)
+    let count = 0
+    const isFound = someState((state) => {
+      if (count++ % PROBES_PER_POLL === 0) poll()
+      const reason = probe.undecidedReason(state)
+      if (reason !== undefined) this.#unanswered.set(name, reason)
+      return reason !== undefined
+    })
+    if (isFound === undefined)
+      this.#unanswered.set(name, 'too many states await the answer to a transaction, to check that it always comes')
   }
 
   /**
@@ -148,6 +172,8 @@ export class ProgressChecker {
     const stall = this.#stalls.get(property)
     if (stall?.isProved) return { length: stall.run.length }
     if (stall !== undefined) return { isStalled: true, ...(stall.error !== undefined && { probeError: stall.error }) }
+    const undecided = this.#unanswered.get(property)
+    if (undecided !== undefined) return { undecided }
     const probedStates = this.#probedStates.get(property)
     return probedStates === undefined ? {} : { probedStates }
   }

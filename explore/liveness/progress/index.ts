@@ -1,4 +1,5 @@
 /** Finds reachable states from which a protocol never finishes, or a liveness goal stays out of reach. */
+export { AnswerProbe, awaitsAnswer } from './answers.js'
 export { type CandidateList, ProgressChecker, type ProgressFinding } from './checker.js'
 export { findStalls } from './finder.js'
 export { CycleTables, LassoFinder } from './lasso-finder.js'

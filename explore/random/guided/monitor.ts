@@ -10,7 +10,7 @@ import {
 import { mayBeQuiescent, type State } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { type Judge, needsEveryPrefix, type PropertyAnswer } from '../../judging/judge.js'
-import { CycleTables, isSameState, LassoFinder } from '../../liveness/progress/index.js'
+import { AnswerProbe, CycleTables, isSameState, LassoFinder } from '../../liveness/progress/index.js'
 import { InvariantCache } from './invariant-cache.js'
 import { type Path, type PathStep, pathToArray, replayPath } from './path.js'
 
@@ -121,8 +121,9 @@ export class Monitor {
       if (judgedOn !== 'histories' || !(isLast || needsEveryPrefix(property.checker))) continue
       const result = judge.verdict(property.checker, state)
       if (result.verdict === 'invalid') this.#decide(property, { path: pathToArray(path), steps })
-      else if (result.verdict === 'unknown' && !this.undecided.has(property.name))
-        this.undecided.set(property.name, result.reason)
+      if (result.verdict !== 'unknown' || this.undecided.has(property.name)) continue
+      const reason = new AnswerProbe(judge, property.checker).undecidedReason(state)
+      if (reason !== undefined) this.undecided.set(property.name, reason)
     }
   }
 

@@ -22,7 +22,7 @@ import { VacuityDetector } from '../../judging/coverage/vacuity.js'
 import { Judge, needsEveryPrefix } from '../../judging/judge.js'
 import { RefinementJudge, refinementActivityOf, type StepJudge } from '../../judging/steps/index.js'
 import { runValidatorsOf } from '../../liveness/graph/index.js'
-import { findStalls, StuckRunDetector } from '../../liveness/progress/index.js'
+import { AnswerProbe, findStalls, StuckRunDetector } from '../../liveness/progress/index.js'
 import { locateRun, type Scheduler } from '../../walks/schedulers/index.js'
 import { Schedules } from '../../walks/schedules.js'
 
@@ -252,6 +252,7 @@ class PropertyTally {
   #threw: string | undefined
   #nonVacuousRuns = 0
   #undecided: string | undefined
+  #answers: AnswerProbe | undefined
   #busy: string | undefined
   #vacuous: string | undefined
   readonly steps: StepJudge | undefined
@@ -295,9 +296,10 @@ class PropertyTally {
         this.#nonVacuousRuns++
         break
       case 'histories': {
-        const earlier = needsEveryPrefix(property.checker) ? run.states : []
-        const undecided = earlier.find((state) => judge.verdict(property.checker, state).verdict === 'unknown')
-        this.#countHistory(judge.verdict(property.checker, undecided ?? run.last))
+        this.#answers ??= new AnswerProbe(judge, property.checker)
+        for (const state of needsEveryPrefix(property.checker) ? run.states : [run.last])
+          this.#undecided ??= this.#answers.undecidedReason(state)
+        this.#countHistory(judge.verdict(property.checker, run.last))
         break
       }
       case 'quiescent-states': {
@@ -316,9 +318,8 @@ class PropertyTally {
   }
 
   #countHistory(result: CheckResult): void {
-    if (result.verdict === 'unknown') this.#undecided ??= result.reason
-    else if (result.verdict === 'valid' && result.vacuous !== undefined) this.#vacuous ??= result.vacuous
-    else this.#nonVacuousRuns++
+    if (result.verdict === 'valid' && result.vacuous !== undefined) this.#vacuous ??= result.vacuous
+    else if (result.verdict !== 'unknown') this.#nonVacuousRuns++
   }
 
   /** `constantReason` is set if nothing that the property reads changed in the batch. */
