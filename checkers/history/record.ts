@@ -15,6 +15,7 @@ import {
 } from '../../kernel/base/index.js'
 import { findStepMismatch } from './completion-steps.js'
 import { jsonLine } from './formats/write-json-lines.js'
+import { defaultResult, mayBeUnreadRefusal } from './recorded-result.js'
 import { accessTypeOf, isTransaction } from './steps.js'
 
 /** The representation of a client call in the history. */
@@ -25,10 +26,12 @@ export interface RecordedCall {
   /** The argument of the operation. */
   readonly value?: Value
   /**
-   * Maps the response to the recorded result. Default: the argument if there is one, otherwise the response.
+   * Maps the response to the recorded result. By default the response itself is recorded. The argument is repeated instead
+   * if the response is `undefined`, is not plain JSON data, or is the receipt of a write with a status such as `queued`.
    *
    * A transaction with reads needs it, unless the response is the list of steps with their results. Without either, the
-   * transaction is recorded as `info`, and a warning is emitted.
+   * transaction is recorded as `info`, and a warning is emitted. So is a transaction whose response reports a failure, and a
+   * `cas` whose response is `null` or counts no changed row.
    */
   readonly result?: (answer: unknown) => Value
 }
@@ -56,6 +59,9 @@ export interface RecordOptions<Client> {
 const READS_UNKNOWN =
   "the results of a transaction's reads are unknown: return its steps with their results, or pass `result` to record()"
 
+const OUTCOME_UNKNOWN =
+  'the answer may mean that the operation had no effect: pass `result` to record(), or throw for a refusal and `classify` it'
+
 let processes = 0
 
 /**
@@ -78,7 +84,7 @@ export function record<Client extends object>(client: Client, options: RecordOpt
   const idle: number[] = []
   /** Whether the client has been seen to store the results of reads in its argument. */
   let fillsInPlace = false
-  let hasWarned = false
+  const warnings = new Set<string>()
 
   const operation = async (call: RecordedCall, invoke: () => unknown): Promise<unknown> => {
     const process = idle.pop() ?? nextProcess()
@@ -109,18 +115,20 @@ export function record<Client extends object>(client: Client, options: RecordOpt
       throw error
     }
     const response = (answer ?? null) as Value
+    // As `ok`, the operation would claim an effect, or reads of nothing. `info` claims neither.
+    const giveUp = (reason: string): unknown => {
+      line('info', { ...argument, error: reason })
+      if (!warnings.has(reason)) emitWarning(reason)
+      warnings.add(reason)
+      return answer
+    }
+    if (call.result === undefined && mayBeUnreadRefusal(call.f, call.value, answer)) return giveUp(OUTCOME_UNKNOWN)
     if (sentSteps === undefined)
-      line('ok', { value: call.result ? call.result(answer) : defaultResult(call, response) })
+      line('ok', { value: call.result ? call.result(answer) : defaultResult(call.f, call.value, answer) })
     else {
       fillsInPlace ||= JSON.stringify(call.value) !== sentSteps
       const steps = repeatsSteps(call.value!, response) ? response : fillsInPlace ? call.value : undefined
-      if (steps === undefined) {
-        // As `ok`, every read would claim to have found nothing. `info` claims nothing about them.
-        line('info', { ...argument, error: READS_UNKNOWN })
-        if (!hasWarned) emitWarning(READS_UNKNOWN)
-        hasWarned = true
-        return answer
-      }
+      if (steps === undefined) return giveUp(READS_UNKNOWN)
       line('ok', { value: steps })
     }
     idle.push(process)
@@ -166,12 +174,6 @@ function repeatsSteps(steps: Value, answer: Value): boolean {
   if (!isTransaction(steps) || !isTransaction(answer)) return false
   if (answer.length !== steps.length) return findStepMismatch(steps, answer) === undefined
   return steps.every((step, i) => accessTypeOf(step) === accessTypeOf(answer[i]!) && sameValue(step[1], answer[i]![1]))
-}
-
-function defaultResult({ f, value }: RecordedCall, answer: Value): Value {
-  // Jepsen's convention gives reads the argument nil.
-  if (value === undefined || (value === null && (f === 'read' || f === 'get'))) return answer
-  return f === 'cas' && answer === false ? false : value
 }
 
 function emitWarning(message: string): void {

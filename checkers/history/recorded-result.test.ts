@@ -1,0 +1,138 @@
+/** `record` keeps what a call answered, and a driver's receipt costs no pass. */
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { casRegister, checkHistory, linearizable, type SequentialSpecification, specifications } from '../index.js'
+import type { History, Value } from './index.js'
+import { readHistory } from './read.js'
+import { type RecordedCall, record } from './record.js'
+
+beforeEach(() => void vi.spyOn(process, 'emitWarning').mockImplementation(() => {}))
+afterEach(() => void vi.restoreAllMocks())
+
+/** Records the calls one after the other, each with its answer. */
+async function historyOf(...calls: (readonly [RecordedCall, answer: unknown])[]): Promise<History> {
+  let log = ''
+  const client = record(
+    { run: async (_: RecordedCall, answer: unknown) => answer },
+    { to: (line) => (log += line), operations: { run: (call: RecordedCall) => call } },
+  )
+  for (const [call, answer] of calls) expect(await client.run(call, answer)).toBe(answer)
+  return readHistory(log).history
+}
+
+const verdictOf = async <State>(
+  specification: SequentialSpecification<State>,
+  ...calls: Parameters<typeof historyOf>
+) => linearizable(specification).check(await historyOf(...calls)).verdict
+
+class ResultSetHeader {
+  readonly affectedRows = 1
+}
+const cyclic: Record<string, unknown> = {}
+cyclic.self = cyclic
+
+const RECEIPTS: readonly unknown[] = [
+  ...[
+    undefined,
+    null,
+    true,
+    'OK',
+    1,
+    7,
+    2n,
+    Number.NaN,
+    2 ** 60,
+    new Date(0),
+    new Map(),
+    new ResultSetHeader(),
+    cyclic,
+  ],
+  ...[
+    [],
+    [['r', 'y', 3]],
+    { acknowledged: true, modifiedCount: 0, upsertedId: undefined },
+    { command: 'UPDATE', rowCount: 1 },
+  ],
+  ...[{ changes: 1, lastInsertRowid: 1n }, { error: null, status: 201 }, { status: 'queued' }, { statusCode: 1 }],
+]
+
+describe.each(RECEIPTS.map((receipt, i) => [i, receipt]))('a write that returns receipt %i', (_, receipt) => {
+  test('still passes', async () => {
+    const read = (f: string, answer: Value, key?: string) => [{ f, ...(key && { key }) }, answer] as const
+    const verdicts = [
+      await verdictOf(specifications.kv(), [{ f: 'put', key: 'x', value: 'a' }, receipt], read('get', 'a', 'x')),
+      await verdictOf(specifications.set(), [{ f: 'add', value: 'a' }, receipt], read('read', ['a'])),
+      await verdictOf(specifications.queue(), [{ f: 'enqueue', value: 'a' }, receipt], read('dequeue', 'a')),
+      await verdictOf(casRegister(), [{ f: 'cas', value: [null, 'a'] }, receipt], read('read', 'a')),
+    ]
+    const transactions = await historyOf(
+      [{ f: 'txn', value: [['w', 'x', 1]] }, receipt],
+      [{ f: 'txn', value: [['r', 'x', null]] }, [['r', 'x', 1]]],
+    )
+    expect([...verdicts, checkHistory(transactions, 'serializable').verdict]).toEqual(Array(5).fill('valid'))
+  })
+})
+
+test('two additions of one element cannot both return true', async () => {
+  const add = { f: 'add', value: 'a' }
+  expect(await verdictOf(specifications.set(), [add, true], [add, true])).toBe('invalid')
+  expect(await verdictOf(specifications.set(), [add, true], [add, false])).toBe('valid')
+})
+
+test('contains is judged by its answer', async () => {
+  const [add, contains] = [
+    { f: 'add', value: 'a' },
+    { f: 'contains', value: 'a' },
+  ]
+  expect(await verdictOf(specifications.set(), [contains, false], [add, true], [contains, true])).toBe('valid')
+  expect(await verdictOf(specifications.set(), [add, true], [contains, false])).toBe('invalid')
+})
+
+test('a cas that returns 0 did not swap', async () => {
+  const swap = { f: 'cas', value: [null, 'a'] }
+  expect(await verdictOf(casRegister(), [swap, 1], [swap, 0])).toBe('valid')
+  expect(await verdictOf(casRegister(), [swap, 0])).toBe('invalid')
+})
+
+test.each([false, { ok: false }, { status: 409 }])(
+  'a write that answers %j is not taken for a success',
+  async (answer) => {
+    expect(await verdictOf(specifications.register(), [{ f: 'write', value: 1 }, answer], [{ f: 'read' }, 1])).toBe(
+      'unknown',
+    )
+  },
+)
+
+test('keeps the answers of other operations, and the values that a transaction computed', async () => {
+  const history = await historyOf(
+    [{ f: 'withdraw', value: 5 }, { status: 'overdrawn' }],
+    [{ f: 'lookup', value: 'x' }, null],
+    [{ f: 'txn', value: [['w', 'x', null]] }, [['w', 'x', 4]]],
+  )
+  expect(history.filter(({ type }) => type === 'ok').map(({ value }) => value)).toEqual([
+    { status: 'overdrawn' },
+    null,
+    [['w', 'x', 4]],
+  ])
+})
+
+test.each([null, { rowCount: 0 }, Object.assign(new ResultSetHeader(), { affectedRows: 0 })])(
+  'a cas that answers %j is not blamed for a swap that it may not have made',
+  async (answer) => {
+    expect(await verdictOf(casRegister(), [{ f: 'cas', value: [1, 2] }, answer], [{ f: 'read' }, null])).toBe('valid')
+    expect(process.emitWarning).toHaveBeenCalledWith(expect.stringContaining('pass `result`'), 'FaultlineWarning')
+  },
+)
+
+test.each([false, { committed: false }])(
+  'a transaction that answers %j is not recorded as committed',
+  async (answer) => {
+    expect((await historyOf([{ f: 'txn', value: [['w', 'x', 1]] }, answer]))[1]!.type).toBe('info')
+  },
+)
+
+test('a read may answer with a Set, and a cas with a bigint', async () => {
+  expect(await verdictOf(specifications.set(), [{ f: 'add', value: 'a' }, true], [{ f: 'read' }, new Set('a')])).toBe(
+    'valid',
+  )
+  expect(await verdictOf(casRegister(), [{ f: 'cas', value: [null, 2] }, 0n])).toBe('invalid')
+})
