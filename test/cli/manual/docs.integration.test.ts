@@ -73,13 +73,15 @@ test('vitest: a suite passes, and a failing one prints the command that the page
 })
 
 /** Applies the edits of a page and runs its commands, in order. */
-async function follow(page: string): Promise<void> {
+const follow = (page: string): Promise<void> => followFences(page, fencesOf(page))
+
+async function followFences(page: string, fences: ReturnType<typeof fencesOf>): Promise<void> {
   const cwd = project(page)
   // A process loads each model once, so it would not see an edit.
   const run = blocks(page, 'diff').length > 0 ? faultline : quickly
   let [file, printed] = ['', '']
   let commands: string[] = []
-  for (const { lang, text } of fencesOf(page)) {
+  for (const { lang, text } of fences) {
     if (lang === 'ts') file = /^\/\/ (\S+\.ts)\n/.exec(text)?.[1] ?? file
     else if (lang === 'jsonl') writeFileSync(join(cwd, 'run.jsonl'), text)
     else if (lang === 'diff') writeFileSync(join(cwd, file), applyHunk(readFileSync(join(cwd, file), 'utf8'), text))
@@ -194,6 +196,31 @@ test('isolation: what the page shows is printed, and its matchers pass', {
   writeFileSync(join(cwd, 'skew.txt'), skew)
   const shown = await quickly(['history', 'skew.txt', '--check', 'serializable'], { cwd })
   expect(shown.stdout).toContain('(write-skew):')
+})
+
+test('isolation: the model has write skew, and is proved once it is fixed', {
+  tags: ['long'],
+  timeout: LONG.testMs,
+}, async () => {
+  const page = 'docs/real-systems/isolation.md'
+  const fences = fencesOf(page)
+  await followFences(page, fences.slice(fences.findIndex(({ text }) => text.startsWith('// bank.ts'))))
+})
+
+test('histories: the concurrent object fails as the page shows, and passes once it is fixed', {
+  tags: ['long'],
+  timeout: LONG.testMs,
+}, async () => {
+  const page = 'docs/real-systems/histories.md'
+  const cwd = project(page)
+  const buggy = await vitest(cwd, './names')
+  expect(buggy.code).toBe(1)
+  for (const excerpt of blocks(page, 'text').at(-1)!.trimEnd().split('\n…\n'))
+    expect(`${buggy.stdout}${buggy.stderr}`).toContain(excerpt)
+  const file = join(cwd, 'names.ts')
+  writeFileSync(file, applyHunk(readFileSync(file, 'utf8'), blocks(page, 'diff')[0]!.trimEnd()))
+  const fixed = await vitest(cwd, './names')
+  expect(fixed.code, `${fixed.stdout}${fixed.stderr}`).toBe(0)
 })
 
 test(
