@@ -1,7 +1,9 @@
 /** The executable: connects `main` to the process. */
 import { Console } from 'node:console'
+import { fstatSync, writeFileSync } from 'node:fs'
 import { ownImage } from '../runner/platform/image/index.js'
 import { EXIT, stackOf } from '../runner/platform/index.js'
+import type { CommandIo } from './io.js'
 import { printError } from './print.js'
 import { main } from './program.js'
 import { needsRestart, restart } from './restart.js'
@@ -31,16 +33,32 @@ function onUncaught(listener: (error: unknown) => void): () => void {
   }
 }
 
+function onOutputError(error: NodeJS.ErrnoException): void {
+  // A closed pipe does not change the verdict.
+  if (error.code === 'EPIPE') return
+  printError(`error: cannot write to standard output: ${error.message}`)
+  process.exit(EXIT.badInput)
+}
+
+/** Node's stream for a file ignores a short write, such as the one that fills a disk. */
+function standardOutput(): CommandIo['stdout'] {
+  if (!fstatSync(stdout.fd).isFile()) return stdout
+  return {
+    write(text) {
+      try {
+        writeFileSync(stdout.fd, text)
+      } catch (error) {
+        onOutputError(error as NodeJS.ErrnoException)
+      }
+    },
+  }
+}
+
 export async function startCommandLine(): Promise<void> {
   if (needsRestart()) await restart()
   // Keep a model's logging out of the results.
   globalThis.console = new Console(stderr)
-  stdout.on('error', (error: NodeJS.ErrnoException) => {
-    // A closed pipe does not change the verdict.
-    if (error.code === 'EPIPE') return
-    printError(`error: cannot write to standard output: ${error.message}`)
-    process.exit(EXIT.badInput)
-  })
+  stdout.on('error', onOutputError)
   stderr.on('error', () => {}) // there is nowhere left to report it
   // Node's own exit code would be 1, which means "invalid".
   process.on('uncaughtException', (error) => {
@@ -48,7 +66,7 @@ export async function startCommandLine(): Promise<void> {
     printError(`internal error, please report it: ${stackOf(error)}`)
     process.exit(EXIT.internal)
   })
-  const io = { stdout, stderr, env, onInterrupt, onUncaught, startedAt: 0, ownsProcess: true }
+  const io = { stdout: standardOutput(), stderr, env, onInterrupt, onUncaught, startedAt: 0, ownsProcess: true }
   // An adapter or a model file that calls `process.exit` must not choose the verdict.
   const onEarlyExit = (code: number): void => {
     const isAdapter = uncaughtListener !== undefined

@@ -178,13 +178,13 @@ function emitWarning(message: string): void {
   process.emitWarning(message, 'FaultlineWarning')
 }
 
-/** Appends each line with a single write. The file is opened on first use. */
+/** Appends each line with a single write, or throws if only a part fits. The file is opened on first use. */
 function appendTo(path: string): (line: string) => void {
   // Loaded lazily, so that reading histories does not depend on the file system.
   const fs = process.getBuiltinModule('node:fs')
   let descriptor: number | undefined
   return (line) => {
     descriptor ??= fs.openSync(path, 'a')
-    fs.writeSync(descriptor, line)
+    fs.writeFileSync(descriptor, line)
   }
 }

@@ -1,5 +1,5 @@
 /** The report files of `check`: `--report`, `--html` and `--junit`. */
-import { statSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import type { CheckFlags, CheckRun } from '../../runner/check/index.js'
 import { isModelFile } from '../../runner/loading/index.js'
@@ -9,6 +9,8 @@ import { print } from '../print.js'
 import type { DrawnProperties } from '../text/counterexample-text.js'
 
 type ReportFlags = Pick<CheckFlags, 'report' | 'html' | 'junit'> & { readonly hasSource?: boolean }
+
+const UNFINISHED = 'the check has not finished: it is still running, or it was killed'
 
 export async function writeReportFiles(
   run: CheckRun,
@@ -35,21 +37,29 @@ export async function writeReportFiles(
 }
 
 /**
- * Runs a check, after making sure that its files can be written. If it throws, the files report the error, so that those
- * of an earlier check are not taken for its result.
+ * Runs a check, after making sure that its files can be written. Those of an earlier check are replaced at once, so that they
+ * are not taken for its result even if the process is killed. If it throws, the files report the error.
  */
 export async function withReportFiles<T>({ html, junit }: ReportFlags, check: () => Promise<T>): Promise<T> {
   for (const file of [html, junit]) if (file !== undefined) expectWritableFile(file)
   if (html !== undefined && junit !== undefined && resolve(html) === resolve(junit))
     throw new UsageError(`expected different files for --html and --junit, got ${html} twice`)
+  const existing = (file: string | undefined) => (file !== undefined && existsSync(file) ? file : undefined)
+  await writeErrorReports({ html: existing(html), junit: existing(junit) }, UNFINISHED)
   try {
     return await check()
   } catch (error) {
-    const message = error instanceof Error ? error.message : String(error)
-    if (junit !== undefined) writeText(junit, (await import('../text/check-junit.js')).errorJunit(message))
-    if (html !== undefined) writeText(html, (await import('../pages/error-page.js')).errorPage(message))
+    await writeErrorReports({ html, junit }, error instanceof Error ? error.message : String(error))
     throw error
   }
+}
+
+async function writeErrorReports(
+  { html, junit }: Record<'html' | 'junit', string | undefined>,
+  message: string,
+): Promise<void> {
+  if (junit !== undefined) writeText(junit, (await import('../text/check-junit.js')).errorJunit(message))
+  if (html !== undefined) writeText(html, (await import('../pages/error-page.js')).errorPage(message))
 }
 
 function expectWritableFile(file: string): void {

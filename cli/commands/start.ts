@@ -6,6 +6,7 @@ import { createModelPool } from '../../runner/model-worker/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import type { WorkerPool } from '../../runner/workers/index.js'
 import type { AuditFlags } from '../../systems/audit/command/index.js'
+import { warnAboutOtherInstallation } from '../other-installation.js'
 
 /** Runs `run` with a worker pool. If the targets appear to exist, one worker starts at once. */
 export function withPool(
@@ -15,6 +16,9 @@ export function withPool(
   run: (pool: WorkerPool) => Promise<number>,
 ): Promise<number> {
   const pool = createModelPool(size, memoryLimit)
+  warnAboutOtherInstallation(
+    modelFile ? [modelFile] : targets.flatMap((each) => parseModelSpecifier(each)?.typed ?? []),
+  )
   const [first = ''] = targets
   const isBuiltIn = modelFile === undefined && parseModelSpecifier(first) === undefined
   if (targets.every((target) => mayBeTarget(target, modelFile))) pool.prepare(isBuiltIn ? { shipped: first } : 'loader')

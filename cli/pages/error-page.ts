@@ -1,4 +1,4 @@
-/** The page of a check that ended with an error before it had results. */
+/** The page of a check that has no results, because it has not finished or ended with an error. */
 import { asset, isolatedHtml, page } from './html.js'
 
 export const errorPage = (message: string): string =>
@@ -6,7 +6,7 @@ export const errorPage = (message: string): string =>
     title: 'Faultline: nothing was checked',
     style: asset('check.css'),
     body: [
-      '<header><h1>The check ended with an error</h1></header>',
+      '<header><h1>The check has no result</h1></header>',
       '<main>',
       ...message.split('\n').map((line) => `<p class="bad">${isolatedHtml(line)}</p>`),
       '</main>',

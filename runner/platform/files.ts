@@ -40,7 +40,8 @@ export const writeText = (file: string, text: string): void =>
 /** Like `writeText`, but streams its input, which may exceed the maximum string length. */
 export function writePieces(file: string, pieces: Iterable<string>): void {
   writeAtomically(file, (descriptor) => {
-    for (const piece of inBatches(pieces)) writeSync(descriptor, piece)
+    // Unlike `writeSync`, this goes on after a short write, and so gets the error.
+    for (const piece of inBatches(pieces)) writeFileSync(descriptor, piece)
   })
 }
 

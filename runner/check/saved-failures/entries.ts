@@ -5,6 +5,7 @@ import { basename, dirname, join } from 'node:path'
 import { canonicalText } from '../../../kernel/index.js'
 import { formatTrace, parseTraceOfAny, type Trace, TraceFileError } from '../../../traces/index.js'
 import { warn } from '../../platform/environment.js'
+import { UsageError } from '../../platform/errors.js'
 import { firstUnusedName } from '../../platform/file-names.js'
 import { createText, writeText } from '../../platform/files.js'
 
@@ -94,9 +95,15 @@ export function removeEntry({ file, text }: DatabaseEntry): void {
   }
 }
 
+/** An entry that cannot be rewritten must not cost the check its counterexample. */
 export function updateEntry({ file, text }: DatabaseEntry, trace: Trace): void {
   const now = formatTrace(trace)
-  if (now !== text) writeText(file, now)
+  try {
+    if (now !== text) writeText(file, now)
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error
+    warn(`${error.message}; it still holds the run of an earlier check (--out <dir> saves the new one)`)
+  }
 }
 
 /**

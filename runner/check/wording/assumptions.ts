@@ -17,7 +17,7 @@ const PHRASES: Readonly<Record<Exclude<Assumption['kind'], 'service'>, (of: read
   'reliable-roles': (of) => `${listText(of)} never ${of.length === 1 ? 'fails' : 'fail'} (reliable)`,
   network: (of) => `no message is ${listText(of, 'or')}`,
   'calls-survive': () => 'a crash loses no call that was made, even without await',
-  'late-duplicates': () => 'a duplicate may still arrive after later messages',
+  'late-duplicates': () => 'a duplicate follows its original, or all that is in flight on its link',
   recovery: (of) => `finally waits until ${listText(of.map((name) => eventOfBudget(name as BudgetName).awaited!))}`,
   constraint: () => "no state outside the machine's constraint",
   'normal-form': (of) => `the results of ${listText(of)} that searches miss do not matter (see the warning)`,
