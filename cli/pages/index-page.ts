@@ -5,8 +5,13 @@
 
 import { modelKind } from '../../kernel/index.js'
 import { isLiveness } from '../../properties/index.js'
-import { strongestDecided } from '../../properties/oracles/lattices/index.js'
-import { type CheckContext, type CheckRun, isCutByBail, type TargetOutcome } from '../../runner/check/index.js'
+import {
+  type CheckContext,
+  type CheckRun,
+  isCutByBail,
+  strongestPassed,
+  type TargetOutcome,
+} from '../../runner/check/index.js'
 import {
   budgetsText,
   coveredBudgets,
@@ -241,8 +246,8 @@ function bugRow(outcome: TargetOutcome, runs: RunLinks): string {
 }
 
 function configRow(outcome: TargetOutcome): string {
-  const { target, properties } = outcome
-  const strongest = strongestDecided(properties)
+  const { target } = outcome
+  const strongest = strongestPassed(outcome)
   const because =
     typeof target.config === 'string' ? summariseExpectations(target.suite, target.config).because : undefined
   const searched = searchedText(outcome)

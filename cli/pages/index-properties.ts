@@ -4,7 +4,7 @@
 
 import { isLiveness, isReachability } from '../../kernel/base/property-kinds/index.js'
 import { levelsAmong, strongestHolding } from '../../properties/oracles/lattices/index.js'
-import { holdsInAllStates, type TargetOutcome, violatingProperty } from '../../runner/check/index.js'
+import { holdsInAllStates, isPassCutShort, type TargetOutcome, violatingProperty } from '../../runner/check/index.js'
 import { constraintQualifier } from '../../runner/check/wording/index.js'
 import { configName, expectedViolationReason } from '../../runner/loading/index.js'
 import { count, withCommas } from '../../traces/render/index.js'
@@ -33,6 +33,8 @@ export type VerdictTone = 'good' | 'bad' | 'open' | 'known'
 
 const MARKS: Readonly<Record<VerdictTone, string>> = { good: '✓', bad: '✗', open: '?', known: '✗' }
 
+const CUT_SHORT = 'cut short'
+
 /** `html` must already be escaped. */
 export const verdictLine = (tone: VerdictTone, word: string, html: string): string =>
   `<p class="${tone}"><b><span aria-hidden="true">${MARKS[tone]}</span> ${word}</b> ${html}</p>`
@@ -58,6 +60,7 @@ export function propertiesHtml(outcomes: readonly TargetOutcome[], runs: RunLink
     return {
       group: titles[isReachability({ kind }) ? 2 : levels.has(name) ? 1 : 0],
       isPass: cases.every(({ property }) => property.verdict === 'valid' && property.expected !== 'refuted'),
+      isCutShort: cases.some(({ outcome, property }) => isPassCutShort(outcome, property)),
       word: isReachability({ kind })
         ? 'reached'
         : cases.every((one) => extentOf(one)[0] === 'proved')
@@ -75,7 +78,8 @@ export function propertiesHtml(outcomes: readonly TargetOutcome[], runs: RunLink
         ),
       )
       .join('\n')
-  const passes = rows.filter(({ isPass }) => isPass)
+  const passes = rows.filter(({ isPass, isCutShort }) => isPass && !isCutShort)
+  const cut = rows.filter(({ isPass, isCutShort }) => isPass && isCutShort)
   const counts = ['proved', 'passed', 'reached'].flatMap((word) => {
     const { length } = passes.filter((each) => each.word === word)
     return length === 0 ? [] : `${length} ${word}`
@@ -85,6 +89,7 @@ export function propertiesHtml(outcomes: readonly TargetOutcome[], runs: RunLink
       ? ''
       : `<p class="soft">Checked in <code>${isolatedHtml(configName(only.target))}</code>, with ${count(only.runs, 'run')}.</p>`,
     groupsHtml(rows.filter(({ isPass }) => !isPass)),
+    cut.length === 0 ? '' : `<details><summary>${cut.length} ${CUT_SHORT}</summary>\n${groupsHtml(cut)}</details>`,
     passes.length === 0
       ? ''
       : `<details class="passes"><summary><span aria-hidden="true">✓</span> ${counts.join(', ')}</summary>\n${groupsHtml(passes)}</details>`,
@@ -205,12 +210,17 @@ function passLines(
   return [...groupBy(cases, (one) => extentOf(one).join()).values()].map((some) => {
     const [word, limits = isOnlyConfig ? '' : runsText(some)] = extentOf(some[0]!)
     const where = isOnlyConfig ? '' : `in ${configsOf(some)}`
-    return verdictLine(tone, word, `${where}${limits && ` (${isolatedHtml(limits)})`}${suffixOf(some)}`)
+    return verdictLine(
+      word === CUT_SHORT && tone === 'good' ? 'open' : tone,
+      word,
+      `${where}${limits && ` (${isolatedHtml(limits)})`}${suffixOf(some)}`,
+    )
   })
 }
 
 /** The limits of a sampled pass are its runs, which differ between configurations. */
 function extentOf({ outcome, property }: PropertyInConfig): [word: string, limits?: string] {
+  if (isPassCutShort(outcome, property)) return [CUT_SHORT]
   if (!isLiveness(property))
     return holdsInAllStates(outcome, property) ? ['proved', constraintQualifier(outcome.target).trim()] : ['passed']
   const { upTo, view } = property

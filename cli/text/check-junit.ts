@@ -6,6 +6,7 @@ import {
   type CheckContext,
   type CheckedProperty,
   type CheckRun,
+  isPassCutShort,
   isSkippedByBail,
   type TargetOutcome,
 } from '../../runner/check/index.js'
@@ -15,7 +16,7 @@ import { brokenFiles, configName, expectedViolationReason } from '../../runner/l
 import { relativeTo } from '../../runner/platform/index.js'
 import { isHarmlessBug, lemmaReport, propertyStatus, type TargetSummary } from '../../runner/summary/index.js'
 import { propertyTitle, renderTrace } from '../../traces/index.js'
-import { PLAIN_RENDERING } from '../../traces/render/index.js'
+import { count, PLAIN_RENDERING } from '../../traces/render/index.js'
 import { replayHint } from './counterexample-text.js'
 import { inheritedNote } from './expectations.js'
 import { type JunitCase, type JunitProblem, type JunitSuite, junitXml } from './junit-xml.js'
@@ -88,15 +89,24 @@ function propertyCases(outcome: TargetOutcome, { basis }: TargetSummary, context
       return [{ name, problem: { element: 'skipped', type: 'not refuted', message } }]
     }
     const status = propertyStatus(outcome.target, property, basis)
-    const problem = status === 'passed' ? undefined : problemOf(property, outcome, basis, context)
+    const problem = status === 'passed' ? cutShort(property, outcome) : problemOf(property, outcome, basis, context)
     const testCase = { name: name + inheritedNote(property), problem }
     return [status === 'skipped' ? asSkipped(testCase, 'no expectation, so not counted') : testCase]
   })
 }
 
+const CUT_SHORT = 'cut short'
+
+function cutShort(property: CheckedProperty, outcome: TargetOutcome): JunitProblem | undefined {
+  if (!isPassCutShort(outcome, property)) return undefined
+  const cause = outcome.isCutShort ? 'the check was stopped' : 'another violation ended its search'
+  return { element: 'skipped', type: CUT_SHORT, message: `${CUT_SHORT} after ${count(outcome.runs, 'run')}: ${cause}` }
+}
+
 /** A target can be undecided although no property is, as when the property that must catch a planted bug does not apply. */
 function withTargetCase(cases: JunitCase[], { status }: TargetSummary): JunitCase[] {
-  if (status === 'passed' || status === 'error' || cases.some(({ problem }) => problem !== undefined)) return cases
+  const isExplained = cases.some(({ problem }) => problem !== undefined && problem.type !== CUT_SHORT)
+  if (status === 'passed' || status === 'error' || isExplained) return cases
   const message = 'unknown: the properties that were checked do not decide this target'
   return [...cases, { name: 'is decided', problem: { element: 'error', type: 'unknown', message } }]
 }

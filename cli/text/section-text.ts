@@ -2,15 +2,17 @@
 
 import { isLiveness, isReachability } from '../../kernel/base/property-kinds/index.js'
 import { protocolName } from '../../kernel/index.js'
-import { levelsAmong, strongestDecided } from '../../properties/oracles/lattices/index.js'
+import { levelsAmong } from '../../properties/oracles/lattices/index.js'
 import {
   type CheckContext,
   type CheckedProperty,
   isCaught,
   isCutByBail,
+  isPassCutShort,
   isPassProved,
   isSkippedByBail,
   isUnstarted,
+  strongestPassed,
   type TargetOutcome,
 } from '../../runner/check/index.js'
 import { passText } from '../../runner/check/wording/index.js'
@@ -51,6 +53,10 @@ export const isCut = ({ outcome }: Row): boolean => isCutByBail(outcome)
 const isMissed = ({ outcome }: Row): boolean =>
   !isCaught(outcome) && (outcome.interrupted === undefined || outcome.lacksTool === true || outcome.error !== undefined)
 
+const CUT_SHORT = 'cut short'
+
+const hasCutPass = (outcome: TargetOutcome): boolean => outcome.properties.some((each) => isPassCutShort(outcome, each))
+
 /** The words that a configuration shares with others, if it needs no line of its own. */
 function foldedText(row: Row): string | undefined {
   const { outcome } = row
@@ -61,6 +67,7 @@ function foldedText(row: Row): string | undefined {
   )
     return undefined
   if (areAllPassesProved(outcome)) return 'proved'
+  if (hasCutPass(outcome)) return CUT_SHORT
   return passesOf(outcome).some((each) => isPassProved(outcome, each))
     ? 'passed, with some properties proved'
     : 'passed'
@@ -88,7 +95,7 @@ export function sectionLines(
   const folded = isLong ? shown.filter((row) => foldedText(row) !== undefined && !hasNotes(row)) : []
   const foldedLines = [...new Set(folded.map(foldedText))].map((text) => {
     const alike = count(folded.filter((row) => foldedText(row) === text).length, 'configuration')
-    return `  ${style.mark('valid')} ${alike} ${text} (--verbose lists them)`
+    return `  ${text === CUT_SHORT ? style.neutralMark : style.mark('valid')} ${alike} ${text} (--verbose lists them)`
   })
   const listed = STATUS_ORDER.flatMap((status) => shown.filter((row) => row.status === status && !folded.includes(row)))
   const bugs = section.filter(isPlanted)
@@ -127,8 +134,11 @@ export function configLines({ outcome, status }: Row, width: number, style: Styl
   const room = style.render.width - 6
   const [first = '', ...others] = outcome.target.caughtBy === null ? resultTexts(outcome, room) : [plantedText(outcome)]
   const isNeutral =
-    status === 'passed' && (isHarmlessBug(outcome) || outcome.properties.some((each) => isUndeclared(outcome, each)))
-  const head = `  ${isNeutral ? style.dot : style.mark(statusVerdict(status))} ${labelOf(outcome).padEnd(width)}`
+    status === 'passed' &&
+    (isHarmlessBug(outcome) ||
+      (outcome.target.caughtBy === null && hasCutPass(outcome)) ||
+      outcome.properties.some((each) => isUndeclared(outcome, each)))
+  const head = `  ${isNeutral ? style.neutralMark : style.mark(statusVerdict(status))} ${labelOf(outcome).padEnd(width)}`
   const fits = (text: string): boolean =>
     4 + Math.max(width, widthOf(labelOf(outcome))) + 2 + widthOf(text) <= style.render.width
   const rest = others.map((text) => `      ${text}`)
@@ -187,7 +197,10 @@ function resultTexts(outcome: TargetOutcome, width: number): string[] {
     ...known.map((each) => violationText(outcome, each)),
     ...properties
       .filter((each) => each.verdict === 'valid' && !isKnown(each) && (isLiveness(each) || each.inherited))
-      .map((each) => `'${propertyTitle(each)}' ${passText(outcome, each)}${inheritedNote(each)}`),
+      .map((each) => {
+        const cut = isPassCutShort(outcome, each) ? `${CUT_SHORT}; until then it ` : ''
+        return `'${propertyTitle(each)}' ${cut}${passText(outcome, each)}${inheritedNote(each)}`
+      }),
   ]
   const showsSummary = isVerbose() || unexpected.every(({ lemma }) => lemma)
   return [...problems, ...(showsSummary ? summary : []), ...(isVerbose() ? details : [])]
@@ -234,9 +247,10 @@ function passedTexts(outcome: TargetOutcome): string[] {
   const passes = passesOf(outcome)
   const unproved = passes.filter((each) => !isPassProved(outcome, each))
   const reached = outcome.properties.filter((each) => isReachability(each) && each.verdict === 'valid').length
+  const word = hasCutPass(outcome) ? CUT_SHORT : 'passed'
   const counts: [number, string][] = [
     [passes.length - unproved.length, 'proved'],
-    [unproved.length, unproved.every(isLiveness) ? 'passed' : `passed (${count(outcome.runs, 'run')})`],
+    [unproved.length, unproved.every(isLiveness) ? word : `${word} (${count(outcome.runs, 'run')})`],
     [passes.length === 0 ? reached : 0, 'reached'],
   ]
   const parts = counts.filter(([n]) => n > 0).map(([n, text], i) => `${i === 0 ? count(n, 'property') : n} ${text}`)
@@ -244,10 +258,10 @@ function passedTexts(outcome: TargetOutcome): string[] {
 }
 
 /** Levels are summarised by the strongest that holds. */
-function knownTexts({ properties }: TargetOutcome, known: readonly CheckedProperty[]): string[] {
-  const levels = levelsAmong(properties)
+function knownTexts(outcome: TargetOutcome, known: readonly CheckedProperty[]): string[] {
+  const levels = levelsAmong(outcome.properties)
   const areLevelsAsExpected = levels.every((each) => each.verdict === (isKnown(each) ? 'invalid' : 'valid'))
-  const strongest = areLevelsAsExpected ? strongestDecided(properties) : undefined
+  const strongest = areLevelsAsExpected ? strongestPassed(outcome) : undefined
   return [
     ...(known.length === 0 ? [] : [`${known.length} violated, expected`]),
     ...(strongest === undefined ? [] : [strongestText(strongest)]),

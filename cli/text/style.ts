@@ -13,6 +13,8 @@ export interface Style {
   readonly dot: string
   readonly atMost: string
   readonly mark: (verdict: Verdict) => string
+  /** As wide as a mark, for a result that is neither good nor bad. */
+  readonly neutralMark: string
   readonly isTerminal: boolean
   readonly render: RenderOptions
 }
@@ -39,6 +41,7 @@ export function styleOf(flags: OutputFlags): Style {
     dot: ascii ? '|' : '·',
     atMost: ascii ? '<=' : '≤',
     mark: (verdict) => marks[verdict],
+    neutralMark: ascii ? '--' : '·',
     isTerminal,
     render: {
       width: Math.min(WIDTH_MAX, Math.max(WIDTH_MIN, columns)),

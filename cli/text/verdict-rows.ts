@@ -15,6 +15,8 @@ export interface VerdictSource<Property extends PropertyVerdict> {
   readonly target: Target
   readonly properties: readonly Property[]
   isProved(property: Property): boolean
+  /** Whether a property passed only a part of its work. Default: none did. */
+  isCutShort?(property: Property): boolean
   /** The verdict with its details. A pass shows them only with `--verbose`. */
   describe(property: Property): string
 }
@@ -42,15 +44,15 @@ export function verdictLines<Property extends PropertyVerdict>(
   source: VerdictSource<Property>,
   style: Style,
 ): string[] {
-  const { target, properties } = source
+  const { target, properties, isCutShort = () => false } = source
   const wordOf = (each: Property): string =>
     isReachability(each) ? 'reached' : source.isProved(each) ? 'proved' : 'passed'
   const folded = (alike: Property[], min = FOLDED_MIN): Property[] => (isVerbose() || alike.length < min ? [] : alike)
-  const passed = folded(
-    properties.filter(
-      (each) => each.verdict === 'valid' && outcomeIn(target, each) !== 'missing-violation' && !each.inherited,
-    ),
+  const plain = properties.filter(
+    (each) => each.verdict === 'valid' && outcomeIn(target, each) !== 'missing-violation' && !each.inherited,
   )
+  const passed = folded(plain).filter((each) => !isCutShort(each))
+  const cut = folded(plain).filter(isCutShort)
   const unknown = properties.filter(({ verdict }) => verdict === 'unknown')
   // Whatever is open after a planted bug is caught is open for that reason.
   const unknownGroups = properties.some(({ name, verdict }) => name === target.caughtBy && verdict === 'invalid')
@@ -58,12 +60,16 @@ export function verdictLines<Property extends PropertyVerdict>(
     : [...new Set(unknown.map(({ reason }) => reason))].map((reason) =>
         folded(unknown.filter((each) => each.reason === reason)),
       )
-  const listed = properties.filter((each) => ![passed, ...unknownGroups].some((group) => group.includes(each)))
+  const listed = properties.filter((each) => ![passed, cut, ...unknownGroups].some((group) => group.includes(each)))
   const widths = propertyColumns(listed)
   const isViolatedLemma = (each: Property): boolean =>
     each.lemma === true && outcomeIn(target, each) === 'unexpected-violation'
   const rowOf = (each: Property): string => {
     const text = each.verdict === 'valid' && !isVerbose() ? wordOf(each) : source.describe(each)
+    if (isCutShort(each)) {
+      const detail = `cut short${isVerbose() ? `; until then it ${text}` : ''}${missingViolationText(each, source)}`
+      return propertyRow(each, detail, widths, { ...style, mark: () => style.neutralMark })
+    }
     const label = isViolatedLemma(each) ? 'lemma ' : ''
     return propertyRow(each, label + text + missingViolationText(each, source), widths, style)
   }
@@ -80,6 +86,7 @@ export function verdictLines<Property extends PropertyVerdict>(
   return [
     ...listed.sort(byUrgency).map(rowOf),
     ...unknownGroups.flatMap((group) => unknownLine(group, style)),
+    ...(cut.length === 0 ? [] : [`${style.neutralMark} ${cut.length} cut short (--verbose lists them)`]),
     ...(passed.length === 0 ? [] : [`${style.mark('valid')} ${passes.join(', ')} (--verbose lists them)${limit}`]),
   ].map((line) => `  ${line}`)
 }

@@ -6,7 +6,9 @@ import type { PropertyVerdict } from '../../explore/index.js'
 import type { Ledger } from '../../explore/verdicts/ledger/index.js'
 import { isLiveness, isReachability, isSafety } from '../../kernel/base/property-kinds/index.js'
 import { isShipped } from '../../kernel/index.js'
+import { levelsAmong, type Strongest, strongestDecided } from '../../properties/oracles/lattices/index.js'
 import type { Target } from '../loading/targets.js'
+import type { CheckedProperty } from './result.js'
 import type { TargetOutcome } from './target-outcome.js'
 
 /** Whether the property holds, not vacuously, in every state of a search that finished. */
@@ -26,12 +28,8 @@ export function proofConditionOf(
 }
 
 /** Whether a complete search has left nothing to find. It may leave a property open: a symbolic one does not judge every kind. */
-export function isSearchedOut(ledger: Ledger, { name, kind }: Pick<PropertyVerdict, 'name' | 'kind'>): boolean {
-  const { searched } = ledger.about(name)
-  return isReachability({ kind })
-    ? searched?.end === 'complete' && searched.gap?.cause === 'limit'
-    : ledger.holdsEverywhere(name)
-}
+export const isSearchedOut = (ledger: Ledger, property: Pick<PropertyVerdict, 'name' | 'kind'>): boolean =>
+  isReachability(property) ? ledger.isUnreachable(property) : ledger.holdsEverywhere(property.name)
 
 /**
  * Whether `holds` is true of every safety property that is expected to hold, and there is one. A machine's constraint hides
@@ -63,10 +61,26 @@ export const isTargetProved = (outcome: TargetOutcome): boolean =>
 
 /** Whether properties passed without a proof, and a violation of another, or in another configuration, has ended the searches that might have refuted them. */
 export function isCutByViolation(outcome: TargetOutcome): boolean {
-  const { properties, target } = outcome
+  return hasViolationEndedSearches(outcome) && outcome.properties.some((each) => isUnprovedPass(outcome, each))
+}
+
+/** Whether the property passed only a part of the work that was planned for it. Reports do not show that as a pass. */
+export const isPassCutShort = (outcome: TargetOutcome, property: CheckedProperty): boolean =>
+  (outcome.isCutShort === true || hasViolationEndedSearches(outcome)) && isUnprovedPass(outcome, property)
+
+const isUnprovedPass = (outcome: TargetOutcome, property: CheckedProperty): boolean =>
+  property.verdict === 'valid' && !isReachability(property) && !isPassProved(outcome, property)
+
+function hasViolationEndedSearches({ properties, target, isCutByOtherConfig }: TargetOutcome): boolean {
   const endsSearches = ({ name, verdict, expected, lemma }: PropertyVerdict): boolean =>
     verdict === 'invalid' && ((expected === 'holds' && !lemma) || name === target.caughtBy)
-  const isUnproved = (each: TargetOutcome['properties'][number]): boolean =>
-    each.verdict === 'valid' && (isSafety(each) ? !holdsInAllStates(outcome, each) : each.upTo !== undefined)
-  return (outcome.isCutByOtherConfig === true || properties.some(endsSearches)) && properties.some(isUnproved)
+  return isCutByOtherConfig === true || properties.some(endsSearches)
+}
+
+/** The strongest levels that passed. There is no answer if the check of one of them was cut short. */
+export function strongestPassed(outcome: TargetOutcome): Strongest | undefined {
+  const { properties } = outcome
+  return levelsAmong(properties).some((each) => isPassCutShort(outcome, each))
+    ? undefined
+    : strongestDecided(properties)
 }

@@ -1,4 +1,5 @@
 /** What all phases have learnt about the properties of one configuration. Facts are only ever added. */
+import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { Expectation } from '../../../properties/internal.js'
 import { type PropertyVerdict, verdictSubject } from '../../judging/results.js'
@@ -45,6 +46,12 @@ export class Ledger {
     const { witness, searched } = this.about(property)
     if (witness !== undefined || searched?.end !== 'complete') return false
     return searched.gap === undefined && !searched.isPartlyProbed && searched.upTo === undefined
+  }
+
+  /** Whether the property is a `sometimes` that no reachable state satisfies. */
+  isUnreachable({ name, kind }: Pick<LedgerProperty, 'name' | 'kind'>): boolean {
+    const { searched } = this.about(name)
+    return isReachability({ kind }) && searched?.end === 'complete' && searched.gap?.cause === 'limit'
   }
 
   /** The run that a report shows for the property: its violation, or else its stall. */
