@@ -11,6 +11,7 @@ import {
   type WitnessFact,
 } from '../../explore/verdicts/ledger/index.js'
 import type { UnsupportedProperty } from '../../explore/verdicts/unexercised/index.js'
+import type { BudgetName } from '../../kernel/base/events/index.js'
 import { Diagnostics } from '../../kernel/guards/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { ASSERTIONS_HOLD } from '../../properties/internal.js'
@@ -146,6 +147,10 @@ export class CheckState implements PhaseContext {
       round: this.rounds,
       ...extent,
     })
+  }
+
+  addFurtherBudgets(budgets: readonly BudgetName[]): void {
+    this.work.furtherBudgets = [...new Set([...(this.work.furtherBudgets ?? []), ...budgets])]
   }
 
   addForcedOutcomes({ property, forcedOutcomes = [] }: ForcedOutcomes): void {

@@ -7,8 +7,9 @@ import { toModel } from '../../explore/exhaustive/model/index.js'
 import type { CoverageReport, PropertyVerdict } from '../../explore/index.js'
 import type { Activity } from '../../explore/judging/coverage/index.js'
 import type { LivenessFinding } from '../../explore/liveness/graph/index.js'
-import { type Ledger, type LedgerFact, missingToolOf } from '../../explore/verdicts/ledger/index.js'
+import { type Ledger, type LedgerFact, type LedgerVerdict, missingToolOf } from '../../explore/verdicts/ledger/index.js'
 import type { Unexercised } from '../../explore/verdicts/unexercised/index.js'
+import type { BudgetName } from '../../kernel/base/events/index.js'
 import type { DiagnosticReport } from '../../kernel/guards/index.js'
 import type { Budgets } from '../../kernel/index.js'
 import { type AnyProperty, isLiveness } from '../../properties/index.js'
@@ -18,7 +19,7 @@ import type { ChangeOutput } from '../change/result.js'
 import type { AdvisedOutcome } from '../counterexamples/advice.js'
 import { assertionExpectation } from '../counterexamples/assertions.js'
 import { settleExpectation } from '../counterexamples/inherited.js'
-import { expected, type Target } from '../loading/targets.js'
+import { expected, expectedViolationReason, type Target } from '../loading/targets.js'
 import { areAsExpected } from '../summary/index.js'
 import type { GuidedOutput } from './guided/result.js'
 import type { CheckedProperty, SavedFailure } from './result.js'
@@ -45,6 +46,8 @@ export interface TargetWork extends AdvisedOutcome {
   /** What occurred in the runs, and in the largest liveness search. */
   readonly activity?: Activity | undefined
   readonly livenessActivity?: Activity | undefined
+  /** The faults and bounds that occurred in the runs with late messages, and in guided search. */
+  readonly furtherBudgets?: readonly BudgetName[]
   /** What was declared and never happened. Set after the last round, unless an error ended the check. */
   readonly unexercised?: readonly Unexercised[]
   readonly seconds: number
@@ -109,9 +112,9 @@ export const noWork = (target: Target, checked = allProperties(target)): TargetW
 export function concludeTarget(work: TargetWork, ledger: Ledger): TargetOutcome {
   const { target, checked } = work
   const { defaultExpectation } = toModel(target.protocol)
-  const declared = checked.map((each) =>
-    ledger.verdict(each, expected(target, each) ?? (isLiveness(each) ? defaultExpectation : null)),
-  )
+  const declared = checked
+    .map((each) => ledger.verdict(each, expected(target, each) ?? (isLiveness(each) ? defaultExpectation : null)))
+    .map((each) => withExpectedUnreachability(target, each, ledger))
   const hasFailedAssertion = isAssertionsProperty(target.suite, ASSERTIONS_HOLD) && ledger.hasWitness(ASSERTIONS_HOLD)
   const verdicts = hasFailedAssertion
     ? [
@@ -126,6 +129,14 @@ export function concludeTarget(work: TargetWork, ledger: Ledger): TargetOutcome 
   const missingTool = missingToolOf(error)
   const ending = missingTool === undefined ? error && { error } : { interrupted: missingTool, lacksTool: true }
   return { ...work, ledger, properties, counterexamples, ...summariseTarget(target, properties, error), ...ending }
+}
+
+/** A `sometimes` that a complete search never reaches is violated, if the suite says that it is. Otherwise it stays `unknown`. */
+function withExpectedUnreachability(target: Target, found: LedgerVerdict, ledger: Ledger): LedgerVerdict {
+  const { cause, ...decided } = found
+  if (cause !== 'limit' || !ledger.isUnreachable(found) || expectedViolationReason(target, found) === undefined)
+    return found
+  return { ...decided, verdict: 'invalid', reason: ledger.about(found.name).searched!.gap!.reason }
 }
 
 const entryOf = (name: string, trace: Trace | undefined): [string, Trace][] => (trace ? [[name, trace]] : [])

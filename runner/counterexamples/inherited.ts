@@ -57,9 +57,15 @@ export function needsComparison(target: Target, name: string): boolean {
   return base !== undefined && !isReachability(base.property) && !hasSameCode(base.protocol, target.protocol)
 }
 
+/** A `sometimes` that is violated without a run. One that throws has the run to that state. */
+const isUnreachable = (
+  found: PropertyVerdict & { readonly length?: number; readonly searchedSteps?: number },
+): boolean => isReachability(found) && found.length === undefined && found.searchedSteps === undefined
+
 /** A property that throws is broken, which is not the violation that its suite declares. */
 export function withoutExcusedThrow<Verdict extends PropertyVerdict>(target: Target, found: Verdict): Verdict {
   if (found.verdict !== 'invalid' || found.reason === undefined || target.caughtBy !== null) return found
+  if (isUnreachable(found)) return found
   const property = propertyNamed(target, found.name)
   return property && hasStrictExpectation(target.suite, property) ? { ...found, expected: 'holds' } : found
 }

@@ -6,8 +6,9 @@
  * depend on the properties, the budget or the contents of any cache, so a longer search extends a shorter one.
  */
 import seedrandom from 'seedrandom'
+import { type BudgetName, KINDS } from '../../../kernel/base/events/index.js'
 import { type DiagnosticReport, Diagnostics } from '../../../kernel/guards/index.js'
-import { ModelError, type State } from '../../../kernel/index.js'
+import { kindOf, ModelError, type State } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { diagnose } from '../../judging/coverage/diagnose.js'
 import type { Sketch } from '../../judging/coverage/distinct.js'
@@ -50,6 +51,8 @@ export interface GuidedResult {
   /** The size of the strategy's own coverage. */
   readonly coverage: number
   readonly findings: readonly GuidedFinding[]
+  /** The faults and bounds that occurred. */
+  readonly budgets: readonly BudgetName[]
   /** By property: the reason why its checker returned `unknown` on some history. */
   readonly undecided: ReadonlyMap<string, string>
   /** Absent in progress reports. */
@@ -85,6 +88,8 @@ export class GuidedSearch {
   readonly #monitor: Monitor
   readonly #strategy: GuidedStrategy
   readonly #diagnostics = new Diagnostics()
+  /** By kind of event: whether a step had it. */
+  readonly #hasOccurred = KINDS.map(() => false)
   /** Undefined while the search is paused. */
   #currentHost: GuidedHost | undefined
   #currentFeatures: Features | undefined
@@ -214,6 +219,7 @@ export class GuidedSearch {
     // Extend the path first, since counting the alternatives calls the handler, which may throw.
     const step = { previous: this.#path, position, alternative: 0 }
     this.#path = step
+    this.#hasOccurred[kindOf(event)] = true
     const count = system.alternativeCount(state, event)
     if (count > 1) step.alternative = this.#random.nextInt(0, count - 1)
     return system.successor(state, event, step.alternative)
@@ -273,6 +279,7 @@ export class GuidedSearch {
       coverage: this.#strategy.cellCount,
       cells: this.#corpus.sketch(),
       findings: [...findings],
+      budgets: KINDS.flatMap(({ kind, spends }) => (this.#hasOccurred[kind] ? spends : [])),
       undecided: new Map(undecided),
     }
   }

@@ -111,6 +111,7 @@ export class GuidedSearches {
     for (const fact of factsOfGuidedSearch(open, request, result))
       ledger.add(fact.type === 'witness' ? { ...fact, searchIndex: index } : fact)
     diagnostics.merge(result.diagnostics)
+    this.state.addFurtherBudgets(result.budgets)
     const addedSteps = this.progress.add(request, result)
     const point = this.#growthPoint()
     const intervalOf = (seconds: number) =>

@@ -43,11 +43,13 @@ function isDecided(state: CheckState): boolean {
   return state.isAnswered || breaksContract(properties) || isCaught({ target: state.target, properties })
 }
 
-function record({ target, ledger, work, inputs, stuckRuns }: CheckState, batch: BatchResult): void {
+function record(state: CheckState, batch: BatchResult): void {
+  const { target, ledger, work, inputs, stuckRuns } = state
   const findings = new PropertyFindings(target.properties)
   findings.add(batch)
   ledger.add(...factsOfRuns(findings).filter(({ type }) => type !== 'sampled'))
   stuckRuns.push(...(batch.stuckRuns ?? []))
   work.lateRuns += batch.runs
+  state.addFurtherBudgets(findings.activity?.budgets ?? [])
   inputs.onBatch?.(batch)
 }

@@ -2,6 +2,7 @@
 import { mergeActivities } from '../../../explore/judging/coverage/index.js'
 import { factsOfUnexercised } from '../../../explore/verdicts/ledger/index.js'
 import { unsupportedProperties } from '../../../explore/verdicts/unexercised/index.js'
+import { eventDefinitionOf, isMessageEvent } from '../../../kernel/base/events/index.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
 import { unexercisedBy } from '../unexercised.js'
 
@@ -28,8 +29,16 @@ function unexercisedSoFar(state: CheckState) {
   const { work, ledger, runs, unsupported, plan } = state
   const outcome = state.outcome()
   // Only searches of the configuration itself count: a restriction has other operations and budgets.
+  const activity = mergeActivities([runs.activity, work.livenessActivity, work.searched?.requested.activity])
+  // A counterexample may come from a phase that records nothing else, such as a saved failure.
+  const events = [...outcome.counterexamples.values()].flatMap(({ steps }) => steps.map(({ event }) => event))
+  const further = [...(work.furtherBudgets ?? []), ...events.flatMap((event) => eventDefinitionOf(event)?.spends ?? [])]
   return unexercisedBy({ ...outcome, unsupported }, plan.faults, {
-    activity: mergeActivities([runs.activity, work.livenessActivity, work.searched?.requested.activity]),
+    activity: activity && {
+      ...activity,
+      budgets: [...new Set([...activity.budgets, ...further])],
+      hasMessages: activity.hasMessages || events.some(isMessageEvent),
+    },
     facts: outcome.diagnostics?.facts,
     isComplete: work.checked.some(({ name }) => ledger.about(name).searched?.end === 'complete'),
     runs: runs.runs,
