@@ -1,10 +1,12 @@
 /**
  * Resolves names to the code that they stand for during one call, such as the declaration of a property. It follows aliases,
- * members, the arguments of the calls on the stack, and loops over tables that are written out. It does not follow imports.
+ * members, the arguments of the calls on the stack, and loops over tables that are written out. A deep chain also follows
+ * relative imports, inheritance, and the objects that functions return.
  */
 import type { SourceLocation } from '../../base/errors.js'
 import { bindingOf, isReference, scopeDeclaredBy } from './bindings.js'
 import { findCall, loadSource, type SourceFile } from './file.js'
+import { findExport, importedSourceOf } from './imports.js'
 import {
   calleeNameOf,
   closest,
@@ -13,6 +15,7 @@ import {
   isIteration,
   keyName,
   nodesWithin,
+  resultsOf,
   type SyntaxNode,
   stringOf,
 } from './tree.js'
@@ -43,6 +46,7 @@ export class CallChain {
   constructor(
     private readonly site: CallSite | undefined,
     private readonly name = '',
+    private readonly isDeep = false,
   ) {
     this.call = this.#callAt(site?.location)
   }
@@ -88,7 +92,8 @@ export class CallChain {
   }
 
   #sourceOf(node: SyntaxNode): SourceFile {
-    return [...this.#sources].find(({ nodes }) => contains(nodes[0]!, node))!
+    const program = closest(node, () => false)
+    return [...this.#sources].find(({ nodes }) => nodes[0] === program)!
   }
 
   #isAroundCall(scope: SyntaxNode | undefined): boolean {
@@ -137,12 +142,32 @@ export class CallChain {
       case 'ArrayPattern.elements':
         if (pattern.type === 'RestElement') return []
         return this.#bound(parent).flatMap((owner) => this.#member(owner, parent.elements!.indexOf(pattern)))
+      case 'ImportSpecifier.local':
+      case 'ImportDefaultSpecifier.local':
+      case 'ImportNamespaceSpecifier.local':
+        return this.isDeep ? this.#imported(parent) : []
       case 'AssignmentPattern.left':
       case 'RestElement.argument':
         return this.#bound(parent)
       default:
         return isFunction(parent) && role.endsWith('.params') ? this.#passed(pattern) : []
     }
+  }
+
+  /** A namespace stands for the program of its file. */
+  #imported(specifier: SyntaxNode): Definition[] {
+    const source = importedSourceOf(this.#sourceOf(specifier), specifier.parent)
+    const program = source?.nodes[0]
+    if (program === undefined) return []
+    this.#sources.add(source!)
+    if (specifier.type === 'ImportNamespaceSpecifier') return [program]
+    return this.#member(program, (specifier.imported as SyntaxNode | undefined)?.name ?? 'default')
+  }
+
+  #exported(program: SyntaxNode, name: string): Definition[] {
+    const found = findExport(this.#sourceOf(program), name)
+    if (found !== undefined) this.#sources.add(found.source)
+    return this.#resolve(found?.node)
   }
 
   #passed(parameter: SyntaxNode): Definition[] {
@@ -171,10 +196,22 @@ export class CallChain {
       )
     }
     if (key === undefined || !isNode(owner)) return []
+    if (owner.type === 'Program') return this.#exported(owner, key)
+    if (this.isDeep && owner.type === 'CallExpression')
+      return this.#membersOf(owner, key, () => this.definitionsOf(owner.callee!).filter(isFunction).flatMap(resultsOf))
     const [declared = owner] = owner.type === 'NewExpression' ? this.definitionsOf(owner.callee!) : []
     const body = declared.childNodes.find(({ type }) => type === 'ClassBody') ?? declared
     const member = hasMembers(body) ? body.childNodes.findLast((each) => keyName(each) === key) : undefined
+    const parent = body.type === 'ClassBody' && (body.parent.superClass as SyntaxNode | null)
+    if (this.isDeep && member === undefined && parent) return this.#membersOf(body, key, () => [parent])
     return this.#resolve(member && valueOfMember(member)[0])
+  }
+
+  /** The members of the expressions that `owner` takes its own from. */
+  #membersOf(owner: SyntaxNode, key: string, originsOf: () => readonly SyntaxNode[]): Definition[] {
+    return this.#withoutCycles(owner, () =>
+      originsOf().flatMap((origin) => this.#resolve(origin).flatMap((each) => this.#member(each, key))),
+    )
   }
 
   /** A loop around the call declares one thing for each row. If no row fits its name best, it may be any of them. */

@@ -1,6 +1,7 @@
 /** Resolves the relative imports of a model's source, without a loader. */
-import { toPath } from '../location.js'
-import { readSourceText } from './file.js'
+import { isToolSource, toPath } from '../location.js'
+import { loadSource, readSourceText, type SourceFile } from './file.js'
+import { type SyntaxNode, stringOf } from './tree.js'
 
 const escapePath = (path: string): string => path.replace(/[%#?]/g, encodeURIComponent)
 
@@ -11,4 +12,41 @@ export const resolvePath = (from: string, relative: string): string =>
 export function findModuleFile(path: string): string | undefined {
   const candidates = ['', '.ts', '.tsx', '.js', '/index.ts', '/index.js'].map((suffix) => path + suffix)
   return [path.replace(/\.([cm]?)js(x?)$/, '.$1ts$2'), ...candidates].find((each) => readSourceText(each))
+}
+
+/** Returns the user's file that an `import` or `export … from` in `importer` names by a relative path. */
+export function importedSourceOf(importer: SourceFile, declaration: SyntaxNode): SourceFile | undefined {
+  const specifier = stringOf(declaration.source)
+  const path = specifier?.startsWith('.') ? resolvePath(importer.file, specifier) : undefined
+  const file = path === undefined || isToolSource(path) ? undefined : findModuleFile(path)
+  return file === undefined ? undefined : loadSource(file)
+}
+
+export interface Export {
+  readonly source: SourceFile
+  /** The identifier or the expression that is exported. */
+  readonly node: SyntaxNode
+}
+
+/** Follows re-exports. `seen` holds those that are being followed, because they may be circular. */
+export function findExport(source: SourceFile, name: string, seen = new Set<SyntaxNode>()): Export | undefined {
+  for (const statement of source.nodes[0]?.childNodes ?? []) {
+    if (!statement.type.startsWith('Export') || seen.has(statement)) continue
+    const node = exportedBy(statement, name)
+    const isStar = statement.type === 'ExportAllDeclaration' && !statement.exported
+    if (node === undefined && !isStar) continue
+    if (!statement.source) return { source, node: node! }
+    const other = importedSourceOf(source, statement)
+    const found = other && findExport(other, node?.name ?? name, seen.add(statement))
+    if (found !== undefined) return found
+  }
+  return undefined
+}
+
+function exportedBy(statement: SyntaxNode, name: string): SyntaxNode | undefined {
+  const { declaration, specifiers = [] } = statement as { declaration?: SyntaxNode; specifiers?: SyntaxNode[] }
+  if (statement.type === 'ExportDefaultDeclaration') return name === 'default' ? declaration : undefined
+  const declared = declaration?.type === 'VariableDeclaration' ? declaration.childNodes : [declaration]
+  const specifier = specifiers.find(({ exported }) => (exported as SyntaxNode).name === name)
+  return (specifier?.local as SyntaxNode | undefined) ?? declared.find((each) => each?.id?.name === name)?.id
 }

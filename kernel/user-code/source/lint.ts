@@ -6,7 +6,7 @@ import { parseFunction } from './parse.js'
 import { calleeNameOf, closest, isDiscarded, isFunction, keyName, type SyntaxNode, stringOf } from './tree.js'
 
 const UPDATE = /^(push|unshift|pop|shift|add|clear|(set|update|merge|mergeDeep|delete|remove)(In)?)$/
-const MUTATION = /^(push|pop|shift|splice|add|set|delete|clear)$/
+export const MUTATION = /^(push|pop|shift|unshift|splice|add|set|delete|clear)$/
 
 export interface StateFields {
   readonly all: ReadonlySet<string | undefined>

@@ -1,5 +1,6 @@
-/** Checks of a property's source: its predicates, and the functions of the same file that they use. */
+/** Checks of a property's source: its predicates, and the functions that they use. */
 import type { SourceLocation } from '../../base/errors.js'
+import { getOrInsert } from '../../base/lookup.js'
 import { bindingOf, initialValueOf, isAssignee, isReference, scopeDeclaredBy } from './bindings.js'
 import { CallChain, type CallSite } from './call-chain.js'
 import { declarationOf } from './declaration.js'
@@ -12,6 +13,7 @@ import {
   ITERATION,
   isDiscarded,
   isFunction,
+  isIteration,
   keyName,
   nodesWithin,
   type SyntaxNode,
@@ -23,10 +25,16 @@ interface Named {
 }
 
 /** A property has up to two predicates. Its name and options decide no answer, and are left out. */
-function codeOf({ name }: Named, site: CallSite | undefined): { chain: CallChain; nodes: SyntaxNode[] } {
-  const chain = new CallChain(site, name)
-  const predicates = [1, 2].flatMap((index) => chain.argumentAt(index))
-  return { chain, nodes: chain.codeFrom(predicates.filter(({ type }) => type !== 'ObjectExpression')) }
+export const predicatesOf = (chain: CallChain): SyntaxNode[] =>
+  [1, 2].flatMap((index) => chain.argumentAt(index)).filter(({ type }) => type !== 'ObjectExpression')
+
+function codeOf(
+  { name }: Named,
+  site: CallSite | undefined,
+  isDeep = false,
+): { chain: CallChain; nodes: SyntaxNode[] } {
+  const chain = new CallChain(site, name, isDeep)
+  return { chain, nodes: chain.codeFrom(predicatesOf(chain)) }
 }
 
 export interface OuterVariable {
@@ -62,16 +70,40 @@ interface Slip {
   readonly advice: string
 }
 
+type LocatedSlip = Slip & { readonly location: SourceLocation }
+
 /** Finds the tests whose outcome is fixed, or cannot reach the property's answer. */
 export function findConstantTests(
   property: Named,
   site: CallSite | undefined = declarationOf(property),
-): (Slip & { readonly location: SourceLocation })[] {
+): LocatedSlip[] {
   const { chain, nodes } = codeOf(property, site)
   const textOf = (node: SyntaxNode): string => chain.textOf(node)
-  return nodes.flatMap((node) => {
+  const slips = nodes.flatMap((node) => {
     const slip = findLostReturn(node) ?? findUnusedTest(node) ?? findFixedComparison(node, textOf)
     return slip === undefined ? [] : { ...slip, location: chain.locate(node) }
+  })
+  return [...slips, ...getOrInsert(usedPromises, property, () => findUsedPromises(property, site))]
+}
+
+/** Following imports is too slow to repeat for every configuration. */
+const usedPromises = new WeakMap<Named, LocatedSlip[]>()
+
+/** A predicate cannot wait for a promise, so any use of one is a slip. Starting something and dropping its promise is none. */
+function findUsedPromises(property: Named, site: CallSite | undefined): LocatedSlip[] {
+  const { chain, nodes } = codeOf(property, site, true)
+  const isAsync = (node: SyntaxNode): boolean =>
+    chain.definitionsOf(node).some((value) => [value, ...(value.arguments ?? [])].some((each) => each.async === true))
+  return nodes.flatMap((call) => {
+    const { callee, parent } = call
+    if (callee === undefined || isDiscarded(call) || parent.operator === 'void') return []
+    const host = closest(call, isFunction)
+    if (!isFunction(host) || host.async === true || /^(then|catch|finally)$/.test(keyName(parent) ?? '')) return []
+    const isBuiltIn = (callee.object ?? callee).name === 'Promise' || calleeNameOf(call) === 'then'
+    const makesPromise = isBuiltIn || isAsync(callee) || (isIteration(call) && call.arguments!.some(isAsync))
+    if (!makesPromise) return []
+    const problem = `${calleeNameOf(call)}(…) makes a promise, which counts as true, and which a property cannot await`
+    return { problem, advice: 'remove async, and return the value itself', location: chain.locate(call) }
   })
 }
 

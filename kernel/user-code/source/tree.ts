@@ -52,6 +52,14 @@ export const contains = (outer: SyntaxNode, inner: SyntaxNode): boolean =>
 
 export const isFunction = ({ type }: SyntaxNode): boolean => /^(Arrow)?Function(Expression|Declaration)$/.test(type)
 
+/** Lists the expressions that a function returns. */
+export const resultsOf = (host: SyntaxNode): SyntaxNode[] =>
+  host.expression === true
+    ? [host.body as SyntaxNode]
+    : nodesWithin(host).filter(
+        ({ role, parent }) => role === 'ReturnStatement.argument' && closest(parent, isFunction) === host,
+      )
+
 /** Returns the value of a string literal, or of a template without placeholders. */
 export function stringOf(node: SyntaxNode | undefined): string | undefined {
   if (node?.type === 'TemplateLiteral' && node.childNodes.length === 1) return stringOf(node.childNodes[0])

@@ -1,0 +1,174 @@
+/**
+ * Lists what some code reads and writes of the values that outlive its calls. It follows helpers, methods, arguments and aliases.
+ * A value is identified by the expression that creates it, so this errs towards finding nothing where that is not written out.
+ */
+import { getOrInsert } from '../../base/lookup.js'
+import { bindingOf, initialValueOf, isAssignee, isReference } from './bindings.js'
+import type { CallChain } from './call-chain.js'
+import { isNativeCollection, MUTATION } from './lint.js'
+import { calleeNameOf, closest, isDiscarded, isFunction, keyName, nodesWithin, type SyntaxNode } from './tree.js'
+
+/** A value, or a part of it. A computed key is `undefined`. */
+interface ValuePart {
+  readonly root: SyntaxNode
+  readonly path: readonly (string | undefined)[]
+}
+
+export interface OuterAccess extends ValuePart {
+  readonly isWrite: boolean
+  readonly node: SyntaxNode
+}
+
+/** Whether one of the parts contains the other. */
+export const overlaps = (a: ValuePart, b: ValuePart): boolean =>
+  a.root === b.root && a.path.every((key, i) => key === undefined || (b.path[i] ?? key) === key)
+
+/** What `this` and the parameters of a call stand for. */
+type Frame = ReadonlyMap<SyntaxNode | 'this', readonly ValuePart[]>
+
+/** Recursion may lengthen a path forever. */
+const PATH_MAX = 4
+const VISITS_PER_FUNCTION = 8
+/** The options of a model that describe it, or set it up before its first step. */
+const SETUP_OPTION = /^(init|cluster|workload|configs|addedConfigs|fields|faults|bounds|clock|simpler)$/
+
+/** `roots` are evaluated once, when the model is declared. Only the functions among them, and what those call, count. */
+export function findOuterAccesses(chain: CallChain, roots: readonly SyntaxNode[]): OuterAccess[] {
+  const walker = new AccessWalker(chain)
+  for (const root of roots) walker.declare(root, new Map())
+  const isLocal = (root: SyntaxNode): boolean => walker.called.has(closest(root, (each) => walker.called.has(each)))
+  return walker.accesses.filter(({ root }) => !isLocal(root))
+}
+
+class AccessWalker {
+  readonly accesses: OuterAccess[] = []
+  /** The frames in which each function was visited. */
+  readonly called = new Map<SyntaxNode, Frame[]>()
+  readonly #declared = new Set<SyntaxNode>()
+
+  constructor(private readonly chain: CallChain) {}
+
+  /** Finds the functions in code that runs only once, such as a table of handlers, or a function that builds one. */
+  declare(node: SyntaxNode, frame: Frame): void {
+    if (this.#declared.has(node) || (node.key !== undefined && SETUP_OPTION.test(keyName(node) ?? ''))) return
+    this.#declared.add(node)
+    if (isFunction(node)) {
+      this.#visit(node, frame)
+      return
+    }
+    const factories = node.callee === undefined ? [] : this.#functionsOf(node.callee)
+    for (const factory of factories) this.declare(factory.body as SyntaxNode, this.#frameOf(factory, node, frame))
+    for (const child of node.childNodes)
+      if (child.role !== 'VariableDeclarator.id' && (child !== node.callee || factories.length === 0))
+        this.declare(child, frame)
+    if (isReference(node) || node.type === 'MemberExpression')
+      for (const value of this.chain.definitionsOf(node))
+        if (!/^(Class|New|Program)/.test(value.type)) this.declare(value, frame)
+  }
+
+  #visit(host: SyntaxNode, frame: Frame): void {
+    const earlier = getOrInsert(this.called, host, () => [])
+    if (earlier.length >= VISITS_PER_FUNCTION || (frame.size === 0 && earlier.some(({ size }) => size === 0))) return
+    earlier.push(frame)
+    for (const node of nodesWithin(host.body as SyntaxNode)) if (isWholeChain(node)) this.#use(node, frame)
+  }
+
+  #use(node: SyntaxNode, frame: Frame): void {
+    const { role, parent, object } = node
+    const functions = this.#functionsOf(node)
+    const isCall = role === 'CallExpression.callee'
+    for (const each of functions) this.#visit(each, this.#frameOf(each, isCall ? parent : undefined, frame, object))
+    if (functions.length > 0 || this.#isOnlyPassedOn(node)) return
+    // A getter may also be at the start of a longer chain.
+    for (let owner = object; owner?.object !== undefined; owner = owner.object)
+      for (const getter of this.#functionsOf(owner))
+        this.#visit(getter, this.#frameOf(getter, undefined, frame, owner.object))
+    const target = isCall && object !== undefined ? object : node
+    const isWrite = isCall
+      ? this.#isMutation(parent)
+      : isAssignee(node) || parent.operator === 'delete' || isAssignTarget(node)
+    if (!isWrite && isCall && this.#hasComputedFallback(parent)) return
+    const parts = node.type === 'Identifier' && isAssignee(node) ? variableOf(node) : this.#partsOf(target, frame)
+    for (const part of parts) this.accesses.push({ ...part, isWrite, node })
+  }
+
+  #functionsOf(node: SyntaxNode): SyntaxNode[] {
+    return this.chain.definitionsOf(node).filter(isFunction)
+  }
+
+  /** The use of an alias or a parameter counts in its place. */
+  #isOnlyPassedOn({ role, parent }: SyntaxNode): boolean {
+    if (role === 'VariableDeclarator.init') return true
+    return role === 'CallExpression.arguments' && this.#functionsOf(parent.callee!).length > 0
+  }
+
+  /** Immutable collections have methods of the same names, which are called for their results. */
+  #isMutation(call: SyntaxNode): boolean {
+    const { object } = call.callee!
+    if (object === undefined || !MUTATION.test(calleeNameOf(call))) return false
+    return isDiscarded(call) || this.chain.definitionsOf(object).some(isNativeCollection)
+  }
+
+  /** `cache.get(key) ?? compute(key)` has the same value whatever was cached. */
+  #hasComputedFallback({ role, parent }: SyntaxNode): boolean {
+    const fallback = role === 'LogicalExpression.left' && parent.operator === '??' ? parent.right!.callee : undefined
+    return fallback !== undefined && this.#functionsOf(fallback).length > 0
+  }
+
+  #frameOf(host: SyntaxNode, call: SyntaxNode | undefined, frame: Frame, receiver?: SyntaxNode): Frame {
+    const entries: [SyntaxNode | 'this', readonly ValuePart[]][] = host.params!.map((parameter, i) => [
+      parameter,
+      this.#partsOf(call?.arguments![i], frame),
+    ])
+    entries.push(['this', this.#partsOf(receiver, frame)])
+    return new Map(entries.filter(([, parts]) => parts.length > 0))
+  }
+
+  #partsOf(node: SyntaxNode | undefined, frame: Frame, depth = 0): readonly ValuePart[] {
+    if (node === undefined || depth > 2 * PATH_MAX) return []
+    const within = (owner: SyntaxNode | undefined, key: string | undefined): ValuePart[] =>
+      this.#partsOf(owner, frame, depth + 1).map(({ root, path }) => ({
+        root,
+        path: [...path, key].slice(0, PATH_MAX),
+      }))
+    if (node.type === 'ThisExpression') return frame.get('this') ?? []
+    if (node.type === 'MemberExpression') {
+      const isNamespace = this.chain.definitionsOf(node.object!)[0]?.type === 'Program'
+      return isNamespace ? this.#rootsOf(node) : within(node.object, keyName(node))
+    }
+    if (node.callee?.object !== undefined && calleeNameOf(node) === 'get') return within(node.callee.object, undefined)
+    if (node.type === 'ObjectPattern') return frame.get(node) ?? this.#partsOf(node.parent.init, frame, depth + 1)
+    const binding = bindingOf(node)
+    if (binding === undefined) return []
+    const { role, parent } = binding
+    if (role === 'Property.value') {
+      const parts = within(parent.parent, keyName(parent))
+      return parts.length > 0 ? parts : this.#rootsOf(node)
+    }
+    const aliased = role === 'VariableDeclarator.id' ? this.#partsOf(parent.init ?? undefined, frame, depth + 1) : []
+    const values = aliased.length > 0 ? aliased : (frame.get(binding) ?? this.#rootsOf(node))
+    return role === 'VariableDeclarator.id' ? [{ root: binding, path: [] }, ...values] : values
+  }
+
+  #rootsOf(node: SyntaxNode): ValuePart[] {
+    return this.chain.definitionsOf(node).flatMap((root) => (isFunction(root) ? [] : { root, path: [] }))
+  }
+}
+
+/** An assignment changes the variable, and not a value that it was an alias of. Another file knows it by its first value. */
+function variableOf(use: SyntaxNode): ValuePart[] {
+  const binding = bindingOf(use)
+  const first = initialValueOf(binding)
+  return [binding, first].flatMap((root) => (root === undefined ? [] : { root, path: [] }))
+}
+
+/** A name with all the members that are read of it, such as `table.rows.push`. */
+const isWholeChain = (node: SyntaxNode): boolean =>
+  (isReference(node) || node.type === 'ThisExpression' || node.type === 'MemberExpression') &&
+  node.role !== 'MemberExpression.object' &&
+  (node.type !== 'Identifier' || bindingOf(node) !== node)
+
+const isAssignTarget = (node: SyntaxNode): boolean =>
+  node.parent.arguments?.[0] === node &&
+  node.parent.callee!.object?.name === 'Object' &&
+  calleeNameOf(node.parent) === 'assign'

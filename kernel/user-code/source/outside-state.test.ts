@@ -1,0 +1,129 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { findOutsideWrite } from './outside-state.js'
+import { findConstantTests } from './property-lint.js'
+
+/** Writes a model of three lines: `top`, a role whose handler runs `step`, and a property that returns `answer`. */
+function declare(top: string, step: string, answer: string, library = '') {
+  const folder = mkdtempSync(join(tmpdir(), 'outside-state-'))
+  onTestFinished(() => rmSync(folder, { recursive: true }))
+  const file = join(folder, 'model.ts')
+  const role = `role({ init: () => { ids.push(1) }, receive: { row: (state, { id }) => { ${step} } } })`
+  writeFileSync(file, `const ids = []; ${top}\n${role}\nalways('p', ({ id, rows }) => { ${answer} })`)
+  writeFileSync(join(folder, 'library.ts'), library)
+  const [model, property] = [2, 3].map((line) => ({ location: { file, line, column: 1 } }))
+  return { model: model!, property: property! }
+}
+
+function writeOf(...parts: Parameters<typeof declare>) {
+  const { model, property } = declare(...parts)
+  return findOutsideWrite('p', property, [model])
+}
+
+const TABLE = `class Table { rows = []; limit = 2; calls = 0; save(id) { this.rows.push(id) } has(id) { this.calls++; return this.rows.includes(id) } get all() { return this.rows } }`
+const DB = `${TABLE}; const db = new Table()`
+
+test.for<Parameters<typeof declare>>([
+  [DB, 'db.save(id)', 'return db.rows.includes(id)'],
+  [DB, 'db.save(id)', 'return db.has(id)'],
+  [DB, 'db.save(id)', 'return db.all.length > 0'],
+  [DB, 'db.rows.push(id)', 'const { rows: saved } = db; return saved.includes(id)'],
+  [`${DB}; const store = (table, id) => table.save(id)`, 'db.save(id); store(db, id)', 'return db.has(id)'],
+  [`${TABLE}; class Log extends Table {}; const db = new Log()`, 'db.save(id)', 'return db.has(id)'],
+  [`${TABLE}; const all = { db: new Table() }`, 'all.db.save(id)', 'return all.db.has(id)'],
+  ['const db = { n: 0 }; function count(it) { it.n++ }', 'count(db)', 'return db.n < 3'],
+  ['const db = { rows: {}, save(id) { this.rows[id] = true } }', 'db.save(id)', 'return db.rows[id]'],
+  [
+    'class Db { #rows; constructor() { this.#rows = new Set() } save(id) { this.#rows.add(id) } has(id) { return this.#rows.has(id) } }; const db = new Db()',
+    'db.save(id)',
+    'return db.has(id)',
+  ],
+  ['class Db { static rows = []; static save(id) { this.rows.push(id) } }', 'Db.save(id)', 'return Db.rows.length < 3'],
+  [
+    'const open = () => { const saved = []; return { save: (id) => { saved.push(id) }, has: (id) => saved.includes(id) } }; const db = open()',
+    'db.save(id)',
+    'return db.has(id)',
+  ],
+  ['let saved = Set(); const save = (id) => { saved = saved.add(id) }', 'save(id)', 'return saved.has(id)'],
+  ['let last', 'last = id', 'return last === id'],
+  ['const db = new Map()', 'db.get(state).push(id)', 'return db.get(id).length < 2'],
+  ['const db = {}', 'Object.assign(db, { id })', 'return db.id === id'],
+  ["import { db } from './library.js'", 'db.save(id)', 'return db.has(id)', `${TABLE}; export const db = new Table()`],
+  [
+    "import * as db from './library.js'",
+    'db.save(id)',
+    'return db.saved.includes(id)',
+    'export const saved = []; export function save(id) { saved.push(id) }',
+  ],
+  ["import db from './library.js'", 'db.save(id)', 'return db.has(id)', `${TABLE}; export default new Table()`],
+])('finds the write after %s, in %s, for %s', (parts) => {
+  expect(writeOf(...parts)).toBeDefined()
+})
+
+test('names the code that writes, and its line', () => {
+  expect(writeOf(DB, 'db.save(id)', 'return db.has(id)')).toMatchObject({
+    code: 'this.rows.push',
+    location: { line: 1 },
+  })
+})
+
+const MEMO = 'const memo = new Map(); const slow = (n) => n * n'
+
+test.for<Parameters<typeof declare>>([
+  [DB, 'db.save(id)', 'return id < 3'],
+  [DB, 'db.save(id)', 'return id < db.limit'],
+  [DB, 'db.has(id)', 'return db.has(id)'],
+  [`${DB}; const limitOf = ({ limit }) => limit`, 'db.save(id)', 'return id < limitOf(db)'],
+  [`${DB}; const other = new Table()`, 'other.save(id)', 'return db.has(id)'],
+  [DB, 'new Table().save(id); const own = new Table(); own.save(id)', 'return db.has(id)'],
+  [`${DB}; db.save(1); [2, 3].forEach((id) => db.save(id))`, 'return db.rows[0]', 'return db.has(id)'],
+  ['', 'return id', 'return ids.includes(id)'],
+  ['const MAX = 3; const less = (n) => --n', 'let left = MAX; left--; less(MAX)', 'return id < MAX'],
+  ['const empty = Set()', 'return empty.add(id)', 'return empty.size === 0'],
+  [
+    'const copy = (list) => { const all = []; all.push(...list); return all }',
+    'copy(ids).push(id)',
+    'return copy(ids).length',
+  ],
+  [
+    `${MEMO}; const fast = (n) => { if (!memo.has(n)) memo.set(n, slow(n)); return memo.get(n) }`,
+    'fast(id)',
+    'return fast(id) < 9',
+  ],
+  [MEMO, 'memo.set(id, slow(id))', 'return (memo.get(id) ?? slow(id)) < 9'],
+  ['let table; const tableOf = () => (table ??= [1])', 'tableOf()', 'return tableOf().includes(id)'],
+  ['const walk = (node) => walk(node.next); const list = {}', 'walk(list)', 'return walk(list)'],
+])('accepts after %s, with %s and %s', (parts) => {
+  expect(writeOf(...parts)).toBeUndefined()
+})
+
+const ASYNC = 'const isOk = async (n) => n < 3'
+
+function promisesOf(top: string, answer: string, library?: string): string[] {
+  return findConstantTests({ name: 'p' }, declare(top, '', answer, library).property).map(({ problem }) => problem)
+}
+
+test.for<Parameters<typeof promisesOf>>([
+  [ASYNC, 'if (!isOk(id)) return false; return true'],
+  [ASYNC, 'const ok = isOk(id); return ok ? true : false'],
+  [ASYNC, 'return rows.map(isOk).every(Boolean)'],
+  [ASYNC, 'return !!isOk(id).then((ok) => ok)'],
+  [`${ASYNC}; const isFine = (n) => isOk(n)`, 'return rows.every((row) => isFine(row))'],
+  ['class Rules { async isOk(n) { return n < 3 } }; const rules = new Rules()', 'return !!rules.isOk(id)'],
+  ['const isOk = (n) => Promise.resolve(n < 3)', 'return !!isOk(id)'],
+  ['const isOk = memoise(async (n) => n < 3)', 'return !!isOk(id)'],
+  ["import { isOk } from './library.js'", 'return !!isOk(id)', 'export async function isOk(n) { return n < 3 }'],
+])('finds the promise after %s, in %s', (parts) => {
+  expect(promisesOf(...parts)).toEqual([expect.stringContaining('makes a promise')])
+})
+
+test.for<Parameters<typeof promisesOf>>([
+  [ASYNC, 'return id < 3'],
+  [ASYNC, 'isOk(id); void isOk(id); isOk(id).catch(() => {}); return id < 3'],
+  ['const load = async () => (n) => n < 3; const isOk = await load()', 'return isOk(id)'],
+  [ASYNC, 'const isOk = (n) => n < 3; return isOk(id)'],
+])('finds no promise after %s, in %s', (parts) => {
+  expect(promisesOf(...parts)).toEqual([])
+})
