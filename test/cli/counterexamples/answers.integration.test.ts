@@ -32,7 +32,7 @@ test("Raft's figure 8 fits in 84 lines with every payload and every field that t
   expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(84)
   for (const change of ['currentTerm 4→5', 'role leader→follower', 'log + no-op(term 2)', 'votes + server3'])
     expect(stdout).toContain(change)
-  expect(stdout).toMatch(/✓ \d\d passed, \d reached \(--verbose lists them\)/)
+  expect(stdout).toMatch(/· \d\d cut short .*\n +✓ \d reached \(--verbose lists them\)/)
   expect(stdout).not.toContain('committed: [0] = ')
   const [, file] = /^again: faultline replay (\S+)/m.exec(stdout)!
   for (const command of ['show', 'replay']) {

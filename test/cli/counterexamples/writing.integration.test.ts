@@ -2,7 +2,7 @@
 import { chmodSync, linkSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { expectRefused, filesIn, folder, model, quickly } from '../run.js'
+import { expectRefused, filesIn, folder, model, quickly, shell } from '../run.js'
 
 const BUG = 'check two-phase-commit/silence-is-consent --runs 200 --workers 1'
 const VIOLATED = ['check', 'violated', '--model-file', model('verdicts.ts'), '--runs', '100', '--workers', '1']
@@ -70,3 +70,42 @@ test.skipIf(process.platform !== 'linux')(
     expect(readFileSync(join(cwd, name!), 'utf8')).toContain('"format": "faultline-trace"')
   },
 )
+
+test.skipIf(process.platform === 'win32').each(['--out cut.edn', '> cut.edn'])(
+  'a short write is an error: history convert %s',
+  async (output) => {
+    const cwd = folder()
+    const events = Array.from({ length: 400 }, (_, i) => ({
+      type: i % 2 ? 'ok' : 'invoke',
+      process: 0,
+      f: 'write',
+      value: 1,
+    }))
+    writeFileSync(join(cwd, 'h.jsonl'), events.map((event) => `${JSON.stringify(event)}\n`).join(''))
+    const { code, stderr } = await shell(`ulimit -f 4; faultline history convert h.jsonl --to edn ${output}`, { cwd })
+    expect(code).toBe(254)
+    expect(stderr).toMatch(/^error: cannot write .*EFBIG/)
+  },
+)
+
+test('a saved failure that cannot be rewritten costs only a warning', async () => {
+  const cwd = folder()
+  await quickly(VIOLATED, { cwd })
+  for (const file of Object.keys(filesIn(cwd))) {
+    writeFileSync(join(cwd, file), `${readFileSync(join(cwd, file), 'utf8')}\n`)
+    // This blocks the write for any user, unlike a permission.
+    mkdirSync(join(cwd, `${file}.${process.pid}.tmp`))
+  }
+  const { code, stdout, stderr } = await quickly(VIOLATED, { cwd })
+  expect(code).toBe(1)
+  expect(stdout).toContain('VIOLATED')
+  expect(stderr).toMatch(/^warning: cannot write \.faultline/)
+})
+
+test('a model that imports another installation gets a warning', async () => {
+  const cwd = folder()
+  mkdirSync(join(cwd, 'node_modules', 'faultline'), { recursive: true })
+  writeFileSync(join(cwd, 'node_modules', 'faultline', 'package.json'), '{}')
+  writeFileSync(join(cwd, 'model.mjs'), '')
+  expect((await quickly('check model.mjs', { cwd })).stderr).toMatch(/^warning: model\.mjs imports the Faultline in /)
+})
