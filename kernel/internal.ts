@@ -13,6 +13,7 @@ export { findLaterTick, keptDeliveries, ticksUntilWork } from './system/deadline
 export { hasDueWork, isClockHeld, isExempt } from './system/enabled.js'
 export { currentEventOf, resolveAlternative } from './system/labels.js'
 export { type LookupListener, lookups } from './system/reactions.js'
+export { findDeadlines } from './system/step-deadlines.js'
 export { followTimers } from './system/timer-chains.js'
 export { OTHER_TIMER } from './system/timers.js'
 export { findOutermostCaller } from './user-code/location.js'

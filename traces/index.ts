@@ -27,7 +27,7 @@ export {
   type UnshrunkScenario,
   unshrunkScenarioOf,
 } from './record.js'
-export { eventName, ReplayMismatch, replayTrace, systemOf, systemOptionsOf } from './replay.js'
+export { eventName, lastTickOf, ReplayMismatch, replayTrace, systemOf, systemOptionsOf } from './replay.js'
 export { maskTrace, rememberSecretsInTrace } from './secrets.js'
 export {
   type FailingSystem,

@@ -1,6 +1,6 @@
 /** Replays a trace on the current model and compares the effects with the recorded ones. */
 import { BUDGETS, isMessageEvent } from '../kernel/base/events/index.js'
-import { isQuiescenceProperty } from '../kernel/base/property-kinds/index.js'
+import { isLiveness } from '../kernel/base/property-kinds/index.js'
 import {
   type AnyProtocol,
   canonicalText,
@@ -61,6 +61,10 @@ function firstMismatch(trace: Trace, system: System): number {
 const buildSystem = (trace: Trace, protocol: AnyProtocol): System =>
   new System(protocol, systemOptionsOf(trace, protocol))
 
+/** The time at which a violation of safety ends. Its run may have gone past the horizon, to a deadline. */
+export const lastTickOf = ({ property, steps }: Trace): number | undefined =>
+  isLiveness(property) ? undefined : steps.at(-1)?.time
+
 /** Returns the setting that the trace was recorded in. */
 export function systemOptionsOf(trace: Trace, protocol: AnyProtocol): SystemOptions {
   const faults = Object.entries(trace.budgets).map(([name, limit]) => [name, limit ?? Infinity] as const)
@@ -78,8 +82,7 @@ export function systemOptionsOf(trace: Trace, protocol: AnyProtocol): SystemOpti
     fullTimerLabels: [trace.initially, ...trace.steps.map(({ timers }) => timers)].some((part) =>
       textOf(part).includes('"timer(name: '),
     ),
-    // The run that shows a violation of `finally` may have waited for a deadline beyond the horizon.
-    ...(isQuiescenceProperty(trace.property) && { lastTick: trace.steps.at(-1)?.time ?? 0 }),
+    lastTick: lastTickOf(trace),
     config: namedConfig(trace, protocol) ?? config,
     faults: Object.fromEntries([...none, ...faults]),
     ...(trace.workload === undefined ? {} : { workload: trace.workload.operations }),

@@ -20,6 +20,7 @@ import {
   livenessGaps,
   livenessPassText,
 } from '../../runner/check/wording/index.js'
+import { laterStatesText } from '../../runner/deadlines/index.js'
 import {
   compareWithRecord,
   derivationText,
@@ -99,7 +100,7 @@ function searchExtent(
   const { report, target, properties } = outcome
   const time = report === undefined ? '' : `, in ${outcome.seconds.toFixed(1)} s`
   const resume = isResumable && argv ? [resumeStep(argv, outcome.isOverMemoryLimit === true)] : undefined
-  const checked = [extentPhrases(outcome, false).join(', ') + time]
+  const checked = [[...extentPhrases(outcome, false), ...laterStatesText(outcome.laterSearches)].join(', ') + time]
   if (report === undefined || isRefused(report))
     return { scope: [], assumes: [], checked, notChecked: [], next: resume ?? [] }
   const setting = { target, budgets: report.budgets, activity: report.activity }

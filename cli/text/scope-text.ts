@@ -26,6 +26,7 @@ import {
   type Unchecked,
   unprovedPasses,
 } from '../../runner/check/wording/index.js'
+import { laterStatesText } from '../../runner/deadlines/index.js'
 import { configName } from '../../runner/loading/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import { type FaultTrials, settingOf } from '../../runner/suggestions/index.js'
@@ -168,6 +169,7 @@ function effortText(outcome: TargetOutcome, context: CheckContext): string {
   return [
     ...seeded.map((text, i) => (i === 0 ? `${text} (${settingsText(context)})` : text)),
     ...(states ? [states] : []),
+    ...laterStatesText(outcome.laterSearches),
   ].join(', ')
 }
 

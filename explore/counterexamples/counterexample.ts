@@ -128,11 +128,12 @@ export function shrunkTrace(found: Run, property: AnyProperty, judge: Judge, opt
 }
 
 /** A smaller configuration may violate the property for a reason of its own, which would mislead the reader. */
-function showsBugOf({ cluster: { protocol, config, budgets } }: System, shrunk: Run, property: AnyProperty): boolean {
+function showsBugOf({ cluster }: System, shrunk: Run, property: AnyProperty): boolean {
+  const { protocol, config, budgets, lastTick } = cluster
   const { config: smaller, workload, isWorkloadReplaced } = shrunk.system.cluster
   if (sameJson(smaller, config) || isSimplerVerified(protocol, property)) return true
   const operations = isWorkloadReplaced && workload !== null ? { workload } : {}
-  const original = catchModelError(() => new System(protocol, { config, faults: budgets, ...operations }))
+  const original = catchModelError(() => new System(protocol, { config, faults: budgets, lastTick, ...operations }))
   return original instanceof System && confirmViolation(shrunk, property, new Judge(original)) !== undefined
 }
 
@@ -147,7 +148,12 @@ function scenarioChangesOf(
     systemFor: ({ config, workload }) => {
       try {
         // Keep the original fault budgets, even if the smaller configuration declares others.
-        const options = { config, faults: cluster.budgets, ...(workload === null ? {} : { workload }) }
+        const options = {
+          config,
+          faults: cluster.budgets,
+          lastTick: cluster.lastTick,
+          ...(workload === null ? {} : { workload }),
+        }
         const system = new System(cluster.protocol, options)
         return sameJson(system.cluster.config, config) ? failingSystemOf(system) : undefined
       } catch (error) {

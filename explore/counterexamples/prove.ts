@@ -103,8 +103,9 @@ function search(
   property: AnyProperty,
   { states, shouldStop, searchWorkers }: ProofOptions,
 ): Omit<ShortestProof, 'among'> {
-  const { protocol, configName, config, workload, isWorkloadReplaced } = system.cluster
+  const { protocol, configName, config, workload, isWorkloadReplaced, lastTick } = system.cluster
   const scenario = {
+    lastTick,
     config: configName ?? config,
     faults: budgets,
     ...(isWorkloadReplaced && workload !== null ? { workload } : {}),

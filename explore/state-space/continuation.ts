@@ -9,11 +9,12 @@ import {
   eventOf,
   kindOf,
   ModelError,
+  mayBeQuiescent,
   type State,
   type System,
   timeoutEvent,
 } from '../../kernel/index.js'
-import { keptDeliveries } from '../../kernel/internal.js'
+import { keptDeliveries, ticksUntilWork } from '../../kernel/internal.js'
 
 export interface ContinuationOptions {
   /** Whether a client may give up, if the configuration allows that. */
@@ -25,6 +26,9 @@ export interface ContinuationOptions {
   /** Names of timers that never fire, because the goal must not rely on them. */
   readonly ignoredTimers?: readonly string[]
 }
+
+/** Time is a 32-bit word of the state, so skipping ends well before it could overflow. */
+const SKIPPED_TIME_MAX = 2 ** 30
 
 export class Continuation {
   readonly #recoveries: ReadonlySet<number>
@@ -76,6 +80,17 @@ export class Continuation {
   /** Returns `undefined` if a handler or an observer fails. */
   after(state: State, { event, alternative }: ChosenEvent): State | undefined {
     return this.#unlessFailing(() => this.#resetBudgets(this.system.successor(state, event, alternative) as number[]))
+  }
+
+  /** Returns the state at the tick at which a waiting state has work again. Any other state is returned as it is. */
+  skipIdleTicks(state: State): State {
+    const { system } = this
+    const { ignoredTimers = [], goalReadsTime } = this.options
+    const time = state[system.at.time]!
+    if (goalReadsTime() || time > SKIPPED_TIME_MAX || !mayBeQuiescent(system, state)) return state
+    const ticks = ticksUntilWork(system, state, ignoredTimers) ?? 0
+    // Work that is due after one tick may be due now as well.
+    return ticks > 1 ? state.with(system.at.time, time + ticks) : state
   }
 
   /** Yields `undefined` for an event that cannot be taken. */

@@ -13,6 +13,10 @@ import { isSame } from '../value/same.js'
 import { enforceAssertions, markAssertion } from '../vocabulary/assertions/assert.js'
 import { Choice, Transition } from '../vocabulary/vocabulary.js'
 
+/** Purity check: the first `PURITY_CHECK_FIRST` calls of each handler are repeated, and then one in `PURITY_CHECK_INTERVAL`. */
+export const PURITY_CHECK_FIRST = 500
+export const PURITY_CHECK_INTERVAL = 8
+
 export type Handler = (...args: never[]) => unknown
 
 /** A node's state, and the message that it receives, with its `from`. */

@@ -14,13 +14,24 @@ import type { TimerChain } from './timer-chains.js'
 
 /** Each of these ticks is tried, for work that is due only at certain times. */
 const CONSECUTIVE_TICKS = 128
-/** Then the distance doubles, which finds any deadline up to this one, because a deadline stays passed. */
-const TICKS_MAX = 2 ** 20
+/** Then the distance grows by this factor, which finds any deadline up to `TICKS_MAX`, because a deadline stays passed. */
+const GROWTH = 8
+const TICKS_MAX = 2 ** 28
 
-/** Returns the first of these numbers of ticks that passes the test. */
-export function findLaterTick(test: (ticks: number) => boolean): number | undefined {
-  for (let ticks = 1; ticks <= TICKS_MAX; ticks += ticks < CONSECUTIVE_TICKS ? 1 : ticks) if (test(ticks)) return ticks
-  return undefined
+/** Returns the least number of ticks that passes the test, provided that the test stays passed after `consecutive` ticks. */
+export function findLaterTick(test: (ticks: number) => boolean, consecutive = CONSECUTIVE_TICKS): number | undefined {
+  let [failed, passed] = [0, 1]
+  while (!test(passed)) {
+    if (passed === TICKS_MAX) return undefined
+    failed = passed
+    passed = passed < consecutive ? passed + 1 : Math.min(TICKS_MAX, GROWTH * passed)
+  }
+  while (passed - failed > 1) {
+    const middle = (failed + passed) >> 1
+    if (test(middle)) passed = middle
+    else failed = middle
+  }
+  return passed
 }
 
 /** The deliveries of the messages that a network keeps while they have no effect. They need not be enabled. */

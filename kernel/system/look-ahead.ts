@@ -4,6 +4,8 @@
  */
 import { Histories } from './histories.js'
 import type { State } from './layout.js'
+import type { Reaction } from './reactions.js'
+import { STIMULUS, stimulusKind, stimulusOf, stimulusOperand } from './stimuli.js'
 import type { System } from './system.js'
 
 const LOCATION = 'a copied state'
@@ -15,22 +17,54 @@ const copies = new WeakMap<System, System>()
 
 /** Returns the system's copy, and the state of that copy which equals `state`. */
 export function lookAheadFrom(system: System, state: State): { readonly system: System; readonly state: State } {
-  const last = copies.get(system)
-  const copy = last === undefined || last.size > COPY_SIZE_MAX ? system.copy() : last
-  copies.set(system, copy)
+  const copy = copyOf(system)
   return { system: copy, state: copyState(system, copy, state) }
 }
 
-function copyLocal({ locals, cluster }: System, to: System, local: number): number {
+/** The input of a handler: a local state and a stimulus. */
+type StepInput = Pick<Reaction, 'before' | 'stimulus'>
+
+/** Returns the system's copy, and the same input in the ids of that copy. */
+export function lookAheadAt(system: System, { before, stimulus }: StepInput): { readonly system: System } & StepInput {
+  const copy = copyOf(system)
+  return { system: copy, before: copyLocal(system, copy, before), stimulus: copyStimulus(system, copy, stimulus) }
+}
+
+function copyOf(system: System): System {
+  const last = copies.get(system)
+  const copy = last === undefined || last.size > COPY_SIZE_MAX ? system.copy() : last
+  copies.set(system, copy)
+  return copy
+}
+
+const copyTimer = ({ cluster }: System, to: System, timer: number): number =>
+  to.cluster.timers.idOf(cluster.timers.of(timer), LOCATION)
+
+const copyEnvelope = ({ messages }: System, to: System, envelope: number): number =>
+  to.messages.envelopeOf(
+    messages.senderOf(envelope),
+    messages.receiverOf(envelope),
+    messages.bodyOf(envelope),
+    LOCATION,
+  )
+
+function copyStimulus(from: System, to: System, stimulus: number): number {
+  const [kind, operand] = [stimulusKind(stimulus), stimulusOperand(stimulus)]
+  if (kind === STIMULUS.receive) return stimulusOf(kind, copyEnvelope(from, to, operand))
+  return kind === STIMULUS.timeout ? stimulusOf(kind, copyTimer(from, to, operand)) : stimulus
+}
+
+function copyLocal(from: System, to: System, local: number): number {
+  const { locals, cluster } = from
   const timers = cluster.timers
     .in(locals.timersOf(local))
-    .reduce((set, id) => to.cluster.timers.with(set, to.cluster.timers.idOf(cluster.timers.of(id), LOCATION), true), 0)
+    .reduce((set, id) => to.cluster.timers.with(set, copyTimer(from, to, id), true), 0)
   const [node, flags] = [locals.nodeOf(local), locals.flagsOf(local)]
   return to.locals.idOf(node, locals.stateOf(local), timers, flags, LOCATION, locals.diskOf(local))
 }
 
 function copyState(from: System, to: System, state: State): State {
-  const { at, messages, cluster } = from
+  const { at, cluster } = from
   return state.map((word, slot) => {
     if (slot < cluster.nodes.length) return copyLocal(from, to, word)
     if (slot === at.observers) return to.observers.copied(from.observers, word)
@@ -38,7 +72,6 @@ function copyState(from: System, to: System, state: State): State {
       return from.histories
         .eventsOf(word)
         .reduce((history, event) => to.histories.append(history, to.histories.eventOf(event)), Histories.EMPTY)
-    if (slot < at.network) return word
-    return to.messages.envelopeOf(messages.senderOf(word), messages.receiverOf(word), messages.bodyOf(word), LOCATION)
+    return slot < at.network ? word : copyEnvelope(from, to, word)
   })
 }

@@ -13,6 +13,7 @@ import type { LassoLengths } from '../counterexamples/result.js'
 import type { CheckFileOutput } from '../loading/project-result.js'
 import type { Assumption } from '../summary/assumptions.js'
 import type { OnlyLemmas } from '../summary/lemma-result.js'
+import type { ProofLimits } from '../summary/proof-limits.js'
 import type { GuidedOrigin, GuidedOutput } from './guided/result.js'
 import type { VariedOutput } from './vary/result.js'
 
@@ -63,6 +64,8 @@ export interface TargetOutput {
   readonly provedScopes?: readonly ProvedScopeOutput[]
   /** What the verdicts rest on, besides `bounds`. */
   readonly assumptions?: readonly Assumption[]
+  /** What the clock's horizon and the bound on timeouts kept out of the proofs. Absent if nothing, or if no property is proved. */
+  readonly proofLimits?: ProofLimits
   /** Present if a stop came before the searches had ended. A pass then rests on the runs, and on what was searched until then. */
   readonly stoppedEarly?: true
   /** Present if a violation, here or in another configuration, ended the searches, so that the passes of the other properties rest on less work. */

@@ -1,5 +1,6 @@
 /** Summarises the outcomes of a check. */
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
+import { limitProof } from '../deadlines/index.js'
 import {
   type Assumption,
   assumptionsOf,
@@ -30,18 +31,24 @@ export function summariseCheck(
   return summariseIn(context, results)
 }
 
-function evidenceOf(outcome: TargetOutcome): PassEvidence {
+export function evidenceOf(outcome: TargetOutcome): PassEvidence {
   const passes = outcome.properties.filter((each) => each.verdict === 'valid' && !isReachability(each))
   const search = outcome.searched?.requested
+  const proofs = passes.filter((each) => isPassProved(outcome, each))
   return {
     passes: passes.length,
-    proofs: passes.filter((each) => isPassProved(outcome, each)).length,
-    contractProofs: passes.filter((each) => !each.lemma && isPassProved(outcome, each)).length,
+    proofs: proofs.length,
+    contractProofs: proofs.filter(({ lemma }) => !lemma).length,
     hasBailed: outcome.properties.some(isSkippedByBail),
     states: search?.isComplete ? search.states : undefined,
     condition: proofConditionOf(outcome.target, search?.declarations),
     isSampled: outcome.runs > 0,
     hasSmallerProof: provedScopesOf(outcome).length > 0,
+    ...limitProof({
+      ...outcome,
+      proved: proofs.map(({ name }) => name),
+      search: search?.isComplete ? search : outcome.livenessActivity && { activity: outcome.livenessActivity },
+    }),
   }
 }
 

@@ -1,7 +1,7 @@
 /** The outcome of checking one target: the work that was done, and the verdicts that follow from its ledger. */
 
 import { type Verdict, worst } from '../../checkers/index.js'
-import type { BoundedSearch, IdleDeliveries, ScopeProofs } from '../../explore/analyses/bounded/index.js'
+import type { BoundedSearch, IdleDeliveries, LaterSearch, ScopeProofs } from '../../explore/analyses/bounded/index.js'
 import type { DirectReport } from '../../explore/analyses/direct/index.js'
 import { toModel } from '../../explore/exhaustive/model/index.js'
 import type { CoverageReport, PropertyVerdict } from '../../explore/index.js'
@@ -56,6 +56,8 @@ export interface TargetWork extends AdvisedOutcome {
   readonly searched?: Omit<BoundedSearch, 'facts'>
   /** Present if that search did not finish, and smaller scopes were tried. */
   readonly scopes?: Omit<ScopeProofs, 'facts'> & { readonly idle: IdleDeliveries | undefined }
+  /** The searches past the deadlines beyond the clock's horizon. */
+  readonly laterSearches?: readonly LaterSearch[]
   /** Absent if guided search is disabled. */
   readonly guided?: GuidedOutput
   /** Liveness properties that a search with a higher state limit might still decide or refute. */

@@ -49,7 +49,8 @@ export function restoreSetting({ protocol }: Suite, trace: Trace): FailingScenar
     const config = cluster.configName ?? cluster.config
     const own = new System(protocol, { config }).cluster.budgets
     const overridden = BUDGETS.filter((budget) => cluster.budgets[budget] !== own[budget])
-    return { config, faults: Object.fromEntries(overridden.map((budget) => [budget, cluster.budgets[budget]])) }
+    const faults = Object.fromEntries(overridden.map((budget) => [budget, cluster.budgets[budget]]))
+    return { config, faults, ...(cluster.lastTick && { lastTick: cluster.lastTick }) }
   } catch (error) {
     if (error instanceof ModelError) return undefined
     throw error

@@ -1,4 +1,4 @@
-/** Runs a search, and reports a failed assertion that ends it as a violation. */
+/** Runs a search and those past its deadlines, and reports a failed assertion that ends one as a violation. */
 import { exhaustVerdictOf, type SearchReport } from '../../explore/exhaustive/index.js'
 import { PROOF_STATES } from '../../explore/index.js'
 import { failedAssertionOf } from '../../kernel/vocabulary/assertions/index.js'
@@ -8,6 +8,7 @@ import { traceAssertion, withAssertionVerdict } from '../counterexamples/asserti
 import { expected } from '../loading/targets.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
+import { withLaterHorizons } from './deadlines.js'
 import type { SearchPlan } from './plan.js'
 import { type ExhaustOutcome, exhaustTarget } from './search.js'
 
@@ -20,15 +21,18 @@ export async function exhaustWithAssertions(
   const begin = performance.now()
   let last: SearchReport | undefined
   let thrown: unknown
-  const outcome = await exhaustTarget(pool, plan, stop, (report) => {
+  const declared = exhaustTarget(pool, plan, stop, (report) => {
     last = report
     onProgress(report)
-  }).catch((error: unknown) => {
-    thrown = error
-    const failedAssertion = failedAssertionOf(error)
-    if (failedAssertion === undefined) throw error
-    return abortedOutcome(plan, last && { ...last, end: 'stop', failedAssertion }, begin)
   })
+  const outcome = await declared
+    .then((found) => withLaterHorizons(pool, plan, found, stop))
+    .catch((error: unknown) => {
+      thrown = error
+      const failedAssertion = failedAssertionOf(error)
+      if (failedAssertion === undefined) throw error
+      return abortedOutcome(plan, last && { ...last, end: 'stop', failedAssertion }, begin)
+    })
   const { target, report } = outcome
   const failed = report?.failedAssertion ?? failedAssertionOf(thrown)
   const options = { faults: plan.faults, proofStates: PROOF_STATES, origin: { seed: null, run: null } }

@@ -1,6 +1,7 @@
 /** What the passes of a search rest on. */
 import { isLiveness, isReachability } from '../../kernel/base/property-kinds/index.js'
 import { proofConditionOf } from '../check/proof.js'
+import { limitProof } from '../deadlines/index.js'
 import { type Assumption, assumptionsOf, type PassEvidence } from '../summary/index.js'
 import type { SearchPlan } from './plan.js'
 import type { ExhaustOutcome } from './search.js'
@@ -11,12 +12,22 @@ export const isProvedBySearch = (
 ): boolean =>
   isLiveness(property) ? property.upTo === undefined : report?.end === 'complete' && property.probedStates === undefined
 
+export const searchProofLimits = (outcome: ExhaustOutcome): Pick<PassEvidence, 'limits' | 'states'> =>
+  limitProof({
+    ...outcome,
+    proved: passesOf(outcome).flatMap((each) => (isProvedBySearch(outcome, each) ? each.name : [])),
+    search: outcome.report,
+  })
+
+const passesOf = ({ properties }: ExhaustOutcome): ExhaustOutcome['properties'] =>
+  properties.filter((each) => each.verdict === 'valid' && !isReachability(each))
+
 export function searchEvidence(
   outcome: ExhaustOutcome,
   { notInCheckpoint = [], leftToCheck = [], request }: SearchPlan,
 ): PassEvidence {
-  const { target, report, properties } = outcome
-  const passes = properties.filter((each) => each.verdict === 'valid' && !isReachability(each))
+  const { target, report } = outcome
+  const passes = passesOf(outcome)
   return {
     passes: passes.length,
     proofs: passes.filter((each) => isProvedBySearch(outcome, each)).length,
@@ -26,16 +37,17 @@ export function searchEvidence(
     states: report?.end === 'complete' && Number.isSafeInteger(report.distinct) ? report.distinct : undefined,
     condition: proofConditionOf(target, report?.declarations),
     leftOut: [...notInCheckpoint, ...leftToCheck],
+    ...searchProofLimits(outcome),
   }
 }
 
-export const searchAssumptions = ({ target, properties, report, direct }: ExhaustOutcome): Assumption[] =>
-  assumptionsOf({
-    direct,
-    target,
-    properties,
+export function searchAssumptions(outcome: ExhaustOutcome): Assumption[] {
+  const { report } = outcome
+  return assumptionsOf({
+    ...outcome,
     budgets: report?.budgets,
     hasMessages: report?.activity?.hasMessages === true,
     serviceMethods: report?.activity?.serviceMethods,
     findings: report?.findings ?? [],
   })
+}

@@ -14,7 +14,7 @@ import { warningsJson } from '../check/wording/warnings.js'
 import { adviceJson } from '../counterexamples/advice.js'
 import { configName } from '../loading/targets.js'
 import type { OnlyLemmas } from '../summary/index.js'
-import { searchAssumptions } from './evidence.js'
+import { searchAssumptions, searchProofLimits } from './evidence.js'
 import { compareWithRecord } from './recorded-counts.js'
 import type { ExhaustOutput, StateSpaceOutput } from './result.js'
 import type { ExhaustOutcome } from './search.js'
@@ -40,6 +40,7 @@ export function exhaustJson(
 ): ExhaustOutput {
   const { target, report, limits, interrupted } = outcome
   const suggestion = symbolicSearchHint(outcome)
+  const { limits: proofLimits } = searchProofLimits(outcome)
   return {
     target: target.name,
     config: configName(target),
@@ -54,6 +55,7 @@ export function exhaustJson(
     ...(suggestion === undefined ? {} : { suggestion }),
     bounds: { ...limits, ...budgetsJson(report?.budgets) },
     assumptions: searchAssumptions(outcome),
+    ...(proofLimits && { proofLimits }),
     distinct: report?.distinct ?? 0,
     generated: report?.generated ?? 0,
     // States on the longest shortest path: one more than its steps.

@@ -12,6 +12,7 @@ import type { ChangeOutput } from '../change/result.js'
 import type { LassoLengths } from '../counterexamples/result.js'
 import type { Assumption } from '../summary/assumptions.js'
 import type { OnlyLemmas } from '../summary/lemma-result.js'
+import type { ProofLimits } from '../summary/proof-limits.js'
 
 /** The result of `exhaust`, and the output of `faultline exhaust --json`. */
 export interface ExhaustOutput extends Partial<StateSpaceOutput> {
@@ -48,6 +49,8 @@ export interface ExhaustOutput extends Partial<StateSpaceOutput> {
   readonly properties: readonly ExhaustedProperty[]
   /** What the verdicts rest on, besides `bounds`. */
   readonly assumptions?: readonly Assumption[]
+  /** What the clock's horizon and the bound on timeouts kept out of the proofs. Absent if nothing, or if no property is proved. */
+  readonly proofLimits?: ProofLimits
   /** Faults, properties, operations and roles that were declared and never exercised. Absent if there are none. */
   readonly unexercised?: readonly Unexercised[]
   /** What a variant or an edited copy gained and cost. Absent if it has failed, or nothing was found to differ. */

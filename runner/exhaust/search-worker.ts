@@ -65,15 +65,15 @@ export async function searchStates(
   const { order } = request
   const exhaustion =
     order === 'symbolic'
-      ? symbolicSearchOf(protocol, properties, { ...request, system: options, memoryLimitBytes })
+      ? symbolicSearchOf(protocol, properties, { ...request, system: options, memoryLimitBytes, findsDeadlines: true })
       : order === 'auto'
         ? new AutomaticSearch(protocol, properties, {
             ...{ ...request, system: options, memoryLimitBytes, searchWorkers: createSearchWorkers(workers) },
-            ...{ states: PROOF_STATES, hasBudget: false },
+            ...{ states: PROOF_STATES, hasBudget: false, findsDeadlines: true },
           })
         : searchOf(protocol, properties, {
             ...{ system: options, searchWorkers: createSearchWorkers(workers), checkpoints, disk },
-            ...{ ...request, order },
+            ...{ ...request, order, findsDeadlines: true },
           })
   let lastProgressAt = -Infinity
   let lastMemoryCheckAt = -Infinity

@@ -1,6 +1,7 @@
 /** Runs the exhaustive search of one target on the pool. A stop yields partial results even if the model hangs. */
 
 import type { Verdict } from '../../checkers/index.js'
+import type { LaterSearch } from '../../explore/analyses/bounded/index.js'
 import type { DirectReport } from '../../explore/analyses/direct/index.js'
 import type { Outline } from '../../explore/exhaustive/explicit/outline/index.js'
 import {
@@ -47,6 +48,8 @@ export interface ExhaustOutcome extends AdvisedOutcome {
   readonly direct?: DirectReport | undefined
   readonly seconds: number
   readonly change?: ChangeOutput
+  /** The searches past the deadlines beyond the clock's horizon. */
+  readonly laterSearches?: readonly LaterSearch[]
   /** Present if a page was requested and the search finished. */
   readonly outline?: Outline
 }

@@ -13,6 +13,8 @@ export interface WireTarget {
   readonly config: string | object
   readonly faults: FaultBudgets
   readonly workload?: Target['workload']
+  /** Raises the clock's horizon to this tick. */
+  readonly lastTick?: number | undefined
   /** Name of the scheduler. */
   readonly scheduler: string
   readonly properties: readonly string[]
@@ -41,11 +43,16 @@ interface WorkerModel {
 }
 
 export async function loadWireTarget(target: WireTarget): Promise<WorkerModel> {
-  const { reference, config, faults, workload, properties } = target
+  const { reference, config, faults, workload, lastTick, properties } = target
   const suites = await suitesOf(reference.file, reference.suite)
   const suite = suites.get(reference.suite)!
   const protocol = protocolIn(suites, reference)
-  const options = { config, ...(faults === undefined ? {} : { faults }), ...(workload && { workload }) }
+  const options = {
+    config,
+    ...(faults === undefined ? {} : { faults }),
+    ...(workload && { workload }),
+    ...(lastTick && { lastTick }),
+  }
   if (target.recordsAssertions) {
     const recording = recordAssertions(protocol, () => new System(protocol, options))
     return { suite, protocol: recording.protocol, properties: [recording.property], options }

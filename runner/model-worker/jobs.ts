@@ -29,6 +29,7 @@ import { adviseAll } from '../counterexamples/advice-worker.js'
 import { answerBaseComparison } from '../counterexamples/base-comparison.js'
 import { modelOf, replayOnModel } from '../counterexamples/model-of-trace.js'
 import { runReplay } from '../counterexamples/replay.js'
+import { answerDeadlineJob } from '../deadlines/index.js'
 import { createSearchWorkers } from '../exhaust/search-threads.js'
 import { searchStates } from '../exhaust/search-worker.js'
 import { loadSignature } from '../loading/load-model.js'
@@ -110,6 +111,7 @@ async function answer(
     })
     return { ...proofs, idle: findIdleDeliveries(new System(protocol, options)) }
   }
+  if (job.type === 'deadlines') return answerDeadlineJob(job, shouldStop)
   if (job.type === 'change') return answerChange(job.target, shouldStop)
   if (job.type === 'direct') {
     const { protocol, properties, options } = await loadWireTarget(job.target)
@@ -186,7 +188,9 @@ async function shrinkAssertion(
   { target, request: { failed, origin: found, proofStates } }: Extract<Job, { type: 'assertion' }>,
   { shouldStop, onProgress: onUnproved }: JobContext,
 ): Promise<Trace | null> {
-  const { protocol, properties, options } = await loadWireTarget({ ...target, recordsAssertions: true })
+  // The assertion may have failed in the search past a deadline.
+  const lastTick = failed.schedule.filter(({ type }) => type === 'tick').length
+  const { protocol, properties, options } = await loadWireTarget({ ...target, lastTick, recordsAssertions: true })
   const judge = new Judge(new System(protocol, options))
   const run = reproduceAssertion(failed, properties[0]!, judge)
   if (run === undefined) return null

@@ -4,6 +4,7 @@ import { listText } from '../../kernel/base/index.js'
 import { isLiveness } from '../../properties/index.js'
 import { count } from '../../traces/render/index.js'
 import { waiverAdvice } from './lemmas.js'
+import { proofLimitsText } from './proof-limits.js'
 import type { RunSummary, Status, TargetSummary } from './summary.js'
 import type { PassEvidence } from './target-result.js'
 
@@ -161,13 +162,16 @@ function proofText(evidence: readonly PassEvidence[]): string {
   if (passing.length === 0) return ''
   if (proving.length === 0)
     return smallerProofText(passing.filter((each) => each.hasSmallerProof).length, evidence.length)
-  const condition = [...new Set(proving.map((each) => (each.condition ? CONDITIONS[each.condition] : '')))].join('')
+  const assumed = [...new Set(proving.map((each) => (each.condition ? CONDITIONS[each.condition] : '')))].join('')
+  const limits = proofLimitsText(proving.map((each) => each.limits ?? {}))
+  const condition = assumed + limits
   const lead = `Proved for this scope${condition}`
   const whole = proving.filter(({ passes, proofs }) => proofs === passes).length
   if (evidence.length > 1) {
     const partly = proving.length - whole
     const all = count(evidence.length, 'configuration')
-    if (whole === evidence.length) return `${lead}: ${whole === 2 ? 'both configurations' : `all ${all}`}.`
+    if (whole === evidence.length)
+      return `Proved for this scope${assumed}: ${whole === 2 ? 'both configurations' : `all ${all}`}${limits}.`
     if (whole === 0) return `Partly proved in ${partly} of ${all}${condition}.`
     return `Proved in ${whole} of ${all}${partly === 0 ? '' : `, and partly in ${partly} more`}${condition}.`
   }

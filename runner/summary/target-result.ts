@@ -2,6 +2,7 @@
 import type { Verdict } from '../../checkers/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import type { Target } from '../loading/targets.js'
+import type { ProofLimits } from './proof-limits.js'
 
 /** What the passes of a target rest on. */
 export interface PassEvidence {
@@ -17,6 +18,7 @@ export interface PassEvidence {
   /** Present if a search saw all states. */
   readonly states?: number | undefined
   readonly condition?: 'constraint' | 'declarations' | undefined
+  readonly limits?: ProofLimits
   readonly hasSmallerProof?: boolean
   /** The properties that apply, and were not checked. */
   readonly leftOut?: readonly { readonly kind: string }[]

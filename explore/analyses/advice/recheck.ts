@@ -158,7 +158,13 @@ export class Rechecker {
     const { config, budgets: faults, workload, isWorkloadReplaced } = systemOf(trace, this.suite.protocol).cluster
     if (!isWorkloadReplaced && isSameValue(config, this.config) && bound.steps >= depth)
       return rejectUnlessValid(verdict) ?? sampled
-    const reduced = { config: { ...config, ...remedy }, faults, ...(isWorkloadReplaced ? { workload: workload! } : {}) }
+    const { lastTick } = this.scenario
+    const reduced = {
+      config: { ...config, ...remedy },
+      faults,
+      lastTick,
+      ...(isWorkloadReplaced ? { workload: workload! } : {}),
+    }
     const deep = this.#trial(reduced, trace).search(property, { depth, states: STATES_MAX })
     const isDeepEnough = deep.bound.complete || deep.bound.steps >= depth
     return (

@@ -1,6 +1,12 @@
 /** The bounded searches that follow the random runs of `check`: of the requested configuration, then of its restrictions and smaller scopes. */
 
 export { findIdleDeliveries, type IdleDeliveries } from './idle-deliveries.js'
+export {
+  type DeadlineRequest,
+  type LaterSearch,
+  type PastDeadlines,
+  searchPastDeadlines,
+} from './past-deadlines.js'
 export type { Restriction } from './restrictions.js'
 export { type ProvedScope, proveScopes, type ScopeProofs, type ScopeSearch } from './scopes.js'
 export { type BoundedSearch, type RequestedSearch, type RestrictedSearch, searchBounded } from './search.js'

@@ -37,7 +37,10 @@ interface SearchExtent {
 
 export interface RequestedSearch
   extends SearchExtent,
-    Pick<SearchReport, 'order' | 'declarations' | 'error' | 'failedAssertion' | 'diagnostics' | 'activity'> {
+    Pick<
+      SearchReport,
+      'order' | 'declarations' | 'error' | 'failedAssertion' | 'diagnostics' | 'activity' | 'deadlines'
+    > {
   /** The properties that hold, non-vacuously, in all checked states. */
   readonly holding: readonly string[]
   /** The handlers, or the actions of a machine, that never ran. */
@@ -181,6 +184,7 @@ class Searcher {
       states,
       extendedStates,
       hasBudget: true,
+      findsDeadlines: true,
       skipsSymbolic,
       reductions,
       untilDecided,
@@ -211,6 +215,7 @@ class Searcher {
         ...{ order, declarations, ...extentOf(report), steps: coveredSteps(search.explicitReport) },
         ...{ ...(diagnostics && { diagnostics }), ...(activity && { activity }), ...(error && { error }) },
         ...(failedAssertion && { failedAssertion }),
+        ...(report.deadlines && { deadlines: report.deadlines }),
         holding: verdicts.flatMap(({ name, verdict, length, probedStates }) =>
           verdict === 'valid' && length === undefined && !probedStates ? [name] : [],
         ),

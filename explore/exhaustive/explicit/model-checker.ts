@@ -36,6 +36,8 @@ export interface ModelCheckerOptions {
   readonly checkReductions?: boolean
   /** Judge only the states that are found, without checking that runs can finish from them. Default: false. */
   readonly skipsProgress?: boolean
+  /** Whether the report of a complete search lists the deadlines beyond the clock's horizon. Default: false. */
+  readonly findsDeadlines?: boolean
   /** Worker threads for breadth-first search. They do not affect the result. Default: none. */
   readonly searchWorkers?: SearchWorkers | undefined
   /** Overflow storage for breadth-first search. Default: none. */
@@ -54,6 +56,7 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
   readonly #until: string | undefined
   readonly #statesMax: number
   readonly #checkpoints: Checkpoints | undefined
+  readonly #findsDeadlines: boolean
   #isDecided = false
   #hasEnded = false
   #stopReason: string | undefined
@@ -69,6 +72,7 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
       searchWorkers,
       disk,
       checkpoints,
+      findsDeadlines = false,
     }: ModelCheckerOptions,
   ) {
     const { rows } = model
@@ -80,6 +84,7 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
     this.#statesMax = limits?.states ?? Infinity
     this.#until = untilDecided ? undefined : until
     this.#checkpoints = checkpoints
+    this.#findsDeadlines = findsDeadlines
     this.#growth = new GrowthLog(rows)
     this.#liveness = new LivenessChecker(model.fair, model.livenessProperties)
     rows.engine.visitor = (from, to) => this.#validate(from, to)
@@ -271,6 +276,7 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
       search instanceof DepthFirst ? search : { deadEnds: wasm.deadEnds(), branchingMax: wasm.branchingMax() }
     const fastest = this.#growth.fastest(set.size)
     const reason = this.#stopReason ?? (cut?.by === 'stop' ? cut.reason : undefined)
+    const deadlines = this.#findsDeadlines && this.#end() === 'complete' && model.deadlines?.()
     return {
       end: this.#end(),
       order,
@@ -283,6 +289,7 @@ export class ModelChecker<M extends ModelInstance = ModelInstance> {
       branching: { mean: expanded === 0 ? 0 : wasm.steps() / expanded, max: counted.branchingMax },
       deadEnds: counted.deadEnds,
       ...this.model.statistics(this.search),
+      ...(deadlines && { deadlines }),
       declarations: this.model.declarations(),
       ...this.#error,
       storage: { wordBits: WORD_BITS, bytes: set.bytes, onDisk: 8 * wasm.stored() },

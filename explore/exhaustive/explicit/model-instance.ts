@@ -41,6 +41,8 @@ export interface ModelInstance {
   /** Looks for states from which a `finally` cannot be judged, or a liveness goal cannot be reached. */
   checkProgress(search: EndedSearch): void
   statistics(search: SearchState): ModelStatistics
+  /** The deadlines of the steps that were taken. Call it only after the search has ended. */
+  deadlines?(): readonly number[]
   /** The declarations that the result relies on. */
   declarations(): ReductionDeclaration[]
   /** Throws `ReductionError` if the result may differ from that of an unreduced search. */

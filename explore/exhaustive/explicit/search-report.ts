@@ -51,6 +51,8 @@ export interface SearchReport {
   readonly budgetsSpent: Readonly<Record<string, number>>
   /** The faults, operations and roles that occurred. Absent for a plain machine, unless it refines another. */
   readonly activity?: Activity
+  /** The deadlines beyond the clock's horizon, in ascending order. Present if they were asked for, and the search is complete. */
+  readonly deadlines?: readonly number[]
   /** Storage for states: `bytes` in memory and `onDisk` bytes spilled. */
   readonly storage: { readonly wordBits: number; readonly bytes: number; readonly onDisk: number }
   /** Number of calls of user code. */

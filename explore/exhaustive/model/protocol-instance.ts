@@ -10,6 +10,7 @@ import {
   System,
   type SystemOptions,
 } from '../../../kernel/index.js'
+import { findDeadlines } from '../../../kernel/internal.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { LivenessProperty } from '../../../properties/internal.js'
 import type { Trace } from '../../../traces/index.js'
@@ -90,6 +91,7 @@ export class ProtocolInstance implements ModelInstance {
   readonly #isRestricted: boolean
   readonly #check: ReductionCheck | undefined
   readonly #declarations: ClusterDeclarations
+  #deadlines: readonly number[] | undefined
 
   /** Throws `ModelError` if the protocol cannot be set up. */
   constructor(
@@ -196,6 +198,11 @@ export class ProtocolInstance implements ModelInstance {
       lookups: Math.max(reactions.lookups, search.generated - 1),
       reductions: reductionReport(this.reduced, rows.engine.wasm.dropped(), this.#check),
     }
+  }
+
+  deadlines(): readonly number[] {
+    this.#deadlines ??= findDeadlines(this.rows.system, this.rows.taken())
+    return this.#deadlines
   }
 
   counterexample(name: string, { set, order, lasso: violation }: SearchEvidence, options: ShortestOptions): Trace {

@@ -7,6 +7,7 @@ import {
 } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, ModelError, protocolName, type Run, type State, System } from '../../../kernel/index.js'
 import { InapplicableReduction, ReductionError } from '../../../kernel/system/index.js'
+import { findDeadlines } from '../../../kernel/internal.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { shrinkRun, type Trace } from '../../../traces/index.js'
 import { searchActivityOf } from '../../judging/coverage/activity.js'
@@ -68,6 +69,7 @@ export class SymbolicChecker implements SearchAttempt {
   #end: SearchReport['end'] = 'running'
   #reason: string | undefined
   #error: SearchError | undefined
+  #deadlines: readonly number[] | undefined
   #polls = 0
   #isExplored = false
 
@@ -166,6 +168,7 @@ export class SymbolicChecker implements SearchAttempt {
     const never = findUnusedHandlers({ system, taken: () => taken })
     const findings = this.#monitor.findings()
     const status = this.#end === 'complete' ? 'verified' : 'assumed'
+    if (this.options.findsDeadlines && this.#end === 'complete') this.#deadlines ??= findDeadlines(system, taken)
     return {
       ...NOT_MEASURED,
       end: this.#end,
@@ -183,6 +186,7 @@ export class SymbolicChecker implements SearchAttempt {
         ...searchActivityOf(system, taken, [...this.#monitor.budgetsDecremented]),
         ...refinementActivityOf(this.#steps.judges),
       },
+      ...(this.#deadlines && { deadlines: this.#deadlines }),
       storage: { ...NOT_MEASURED.storage, bytes: sets.allocatedBytes },
       diagrams: { contexts: contexts.all.length, vertices: sets.vertices },
       handlerCalls: system.reactions.handlerCalls,

@@ -7,7 +7,10 @@ import type { SymbolicBudget } from './budget.js'
 
 /** `obsolete` is the only reduction that applies. */
 export interface SymbolicOptions
-  extends Pick<ModelCheckerOptions, 'untilDecided' | 'until' | 'pastLemmas' | 'reductions' | 'skipsProgress'> {
+  extends Pick<
+    ModelCheckerOptions,
+    'untilDecided' | 'until' | 'pastLemmas' | 'reductions' | 'skipsProgress' | 'findsDeadlines'
+  > {
   readonly system?: SystemOptions
   /** The limit that the caller enforces. Garbage is collected early enough to stay below it. Default: none. */
   readonly memoryLimitBytes?: number

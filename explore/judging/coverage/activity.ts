@@ -12,6 +12,7 @@ import {
   type StatementActivity,
   statementKey,
 } from './statement-activity.js'
+import { unfiredTimersOf } from './unfired-timers.js'
 
 export interface OperationError {
   /** The operation's `f`. */
@@ -39,6 +40,8 @@ export interface Activity {
   readonly errors: readonly OperationError[]
   /** Whether some operation waited for another event. Otherwise each was atomic, and no two could interleave. */
   readonly hasWaited: boolean
+  /** @internal Of a search with a bound on timeouts: the timers that were set and never fired, as `role.timer`. */
+  readonly unfiredTimers?: readonly string[]
   /** Absent if no real server took a step. */
   readonly servers?: StatementActivity
   /** Absent if no program answered an HTTP request. */
@@ -146,12 +149,17 @@ export function searchActivityOf(
     return stimuli.length === 0 || stimuli.some(([, kind]) => kinds.has(kind))
   }
   const unlimited = BUDGETS.filter((name) => system.budget[name].limit === Infinity && wasUsed(name))
-  return { ...activity, budgets: [...decremented, ...unlimited].sort() }
+  const unfiredTimers = unfiredTimersOf(system, ids)
+  return {
+    ...activity,
+    budgets: [...decremented, ...unlimited].sort(),
+    ...(unfiredTimers.length > 0 && { unfiredTimers }),
+  }
 }
 
 const budgetsSpentBy = (event: string): readonly string[] => KINDS.find(({ name }) => name === event)?.spends ?? []
 
-/** Returns the union, or `undefined` if no activity is given. */
+/** Returns the union, or `undefined` if no activity is given. It omits `unfiredTimers`, which describes one search. */
 export function mergeActivities(given: readonly (Activity | undefined)[]): Activity | undefined {
   const all = given.filter((activity) => activity !== undefined)
   if (all.length === 0) return undefined

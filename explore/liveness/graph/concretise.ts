@@ -56,6 +56,7 @@ export function withoutTimeoutBound(system: System): System {
   return new System(cluster.protocol, {
     config: cluster.configName ?? cluster.config,
     faults: { ...cluster.budgets, timeout: Infinity },
+    lastTick: cluster.lastTick,
     ...(cluster.isWorkloadReplaced && cluster.workload !== null ? { workload: cluster.workload } : {}),
   })
 }

@@ -1,6 +1,6 @@
 /** Walks and searches the fault-free continuation of a system. */
 import seedrandom from 'seedrandom'
-import type { ModelError, State, System } from '../../../kernel/index.js'
+import { EVENT, kindOf, type ModelError, type State, type System } from '../../../kernel/index.js'
 import { NETWORK_BIT } from '../../../kernel/system/index.js'
 import { Continuation, isTimeEvent } from '../../state-space/continuation.js'
 import type { ProgressGoal } from './goal.js'
@@ -13,8 +13,12 @@ export type GoalReachability = 'reachable' | 'unreachable' | 'not-found'
 
 /** While there is other work, a walk lets time pass in one step out of this many. */
 const TIME_STEP_ODDS = 8
+/** After this many ticks without any change, a walk looks for the next deadline, and skips to it. */
+const IDLE_TICKS = 4
 /** A state with this many additional messages in flight is not followed, because each step costs more than the last. */
 const BACKLOG_MAX = 128
+/** A probe gives up after this many calls of handlers that fail. They are not memoised, and cost as much as thousands of steps. */
+const FAILURES_MAX = 128
 /** Maximum growth of the nodes' collections during a probe. Without it, logging every retry makes a probe quadratic. */
 const GROWTH_MAX = 1_024
 /** Number of states between growth checks, each of which traverses the whole state. */
@@ -30,15 +34,23 @@ export class ContinuationExplorer {
   #reaching: StateSet
   /** The first error of a step that could not be taken. */
   error: ModelError | undefined
+  #failures = 0
 
   constructor(system: System, goal: ProgressGoal) {
     this.system = system
     this.#goal = goal
     this.continuation = new Continuation(this.system, goal, (error) => {
       this.error ??= error
+      this.#failures++
     })
     this.#persistence = goal.stableUnder && new PersistenceTest(this.continuation, goal.isMet, goal.stableUnder)
     this.#reaching = new StateSet(this.system)
+  }
+
+  /** Begins the probe of another state. */
+  forgetFailures(): void {
+    this.error = undefined
+    this.#failures = 0
   }
 
   /** A random walk that prefers pending work to timeouts, as a healthy system does. It finds deep goals. */
@@ -66,9 +78,10 @@ export class ContinuationExplorer {
   #extend(path: State[], stepsMax: number): boolean {
     const draws = randomDrawsFor(stepsMax)
     const lengthMax = path[0]!.length + BACKLOG_MAX
+    let idleTicks = 0
     for (let step = 0; !this.#isKnownToReach(path.at(-1)!); step++) {
       const state = path.at(-1)!
-      if (step >= stepsMax || state.length >= lengthMax) return false
+      if (step >= stepsMax || state.length >= lengthMax || this.#failures > FAILURES_MAX) return false
       if (this.#hasOutgrown(path[0]!, state, path.length)) return false
       const events = this.continuation.events(state)
       if (events.length === 0) return false
@@ -80,7 +93,10 @@ export class ContinuationExplorer {
       const next =
         count === 0 ? undefined : this.continuation.after(state, { event, alternative: draws[at + 2]! % count })
       if (next === undefined && events.length === 1 && count <= 1) return false
-      path.push(next ?? state)
+      const isTick = kindOf(event) === EVENT.tick
+      if (isTick) idleTicks++
+      else if (next?.some((word, slot) => word !== state[slot])) idleTicks = 0
+      path.push(isTick && idleTicks === IDLE_TICKS ? this.continuation.skipIdleTicks(next!) : (next ?? state))
     }
     return true
   }
@@ -98,6 +114,7 @@ export class ContinuationExplorer {
     let result: GoalReachability = 'unreachable'
     for (const state of queue) {
       if (queue.length > statesMax || state.length >= start.length + BACKLOG_MAX) return 'not-found'
+      if (this.#failures > FAILURES_MAX) return 'not-found'
       for (const next of this.continuation.successors(state)) {
         if (next === undefined) result = 'not-found'
         if (next === undefined || !seen.add(next)) continue

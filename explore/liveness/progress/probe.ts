@@ -35,7 +35,7 @@ export class ProgressProbe {
   /** A step that fails with a model error is not taken. That neither reaches the goal nor proves it unreachable. */
   probe(state: State): GoalReachability {
     const explorer = this.#explorer
-    explorer.error = undefined
+    explorer.forgetFailures()
     const result = catchModelError(() => this.#probe(explorer.continuation.enter(state)))
     if (!(result instanceof ModelError)) return result
     explorer.error ??= result

@@ -2,6 +2,7 @@
 import type { CheckPhase } from '../check-state.js'
 import { traceFailedAssertion } from './assertion.js'
 import { besideBoundedSearch } from './bounded.js'
+import { searchLaterHorizons } from './deadlines.js'
 import { addDirectDoubts, finishDirectRuns, startDirectRuns } from './direct.js'
 import { guideSafety } from './guided.js'
 import { compareInherited } from './inherited.js'
@@ -50,6 +51,7 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
       ...show,
     ],
     closing: [
+      searchLaterHorizons,
       compareInherited,
       shrink,
       reportViolations,

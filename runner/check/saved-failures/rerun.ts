@@ -5,8 +5,9 @@ import { STOPPING_FAULTS } from '../../../kernel/base/events/index.js'
 import { isLiveness, isReachability, requiresProgress } from '../../../kernel/base/property-kinds/index.js'
 import { budgetsJson } from '../../../kernel/system/index.js'
 import { assertionsPlaceholder, hasStrictExpectation, isAssertionsProperty } from '../../../properties/internal.js'
-import type { Trace } from '../../../traces/index.js'
+import { lastTickOf, type Trace } from '../../../traces/index.js'
 import { needsComparison } from '../../counterexamples/inherited.js'
+import { isJudgedPastHorizon } from '../../deadlines/index.js'
 import { expected as expectationFor, type Target } from '../../loading/targets.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import { currentEnvironment } from '../../platform/environment.js'
@@ -88,7 +89,11 @@ async function rerun(
     proofStates,
     depth,
   }
-  const wire = { ...wireTarget(target, faults, scheduler), ...(isAssertion && { recordsAssertions: true as const }) }
+  const wire = {
+    ...wireTarget(target, faults, scheduler),
+    ...(isAssertion && { recordsAssertions: true as const }),
+    ...(isJudgedPastHorizon(target, property) && { lastTick: lastTickOf(saved) }),
+  }
   const job = pool.run({ type: 'rerun', target: wire, request }, (result) => {
     unproved = result
   })

@@ -11,6 +11,7 @@ const PHRASES: Readonly<Record<Exclude<Assumption['kind'], 'service'>, (of: read
   redelivery: () => 'a message that was sent once arrives again and again (delivery: repeated)',
   view: (of) => `states compared by the view ${listText(of.map((name) => `'${name}'`))}`,
   horizon: (of) => `time ends at tick ${listText(of, 'or')} (horizon)`,
+  'raised-horizon': (of) => `the search past its deadlines ends at tick ${listText(of, 'or')}`,
   clock: (of) => of.join(', '),
   'no-timeouts': () => 'no timer fires (timeout: 0)',
   'probe-timeouts': () => 'no timer fires (timeout: 0), except to finish a run',

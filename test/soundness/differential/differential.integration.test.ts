@@ -5,11 +5,12 @@
 import { expect, test } from 'vitest'
 import { check, exhaust, replay } from '../../../api/index.js'
 import { isLiveness, isStepProperty } from '../../../kernel/base/property-kinds/index.js'
-import type { AnyProtocol } from '../../../kernel/index.js'
-import { suite } from '../../../properties/index.js'
+import type { AnyProtocol, AnyView, Clock } from '../../../kernel/index.js'
+import { always, suite } from '../../../properties/index.js'
+import { lastLineOf } from '../../last-line.js'
 import { tries } from '../../thorough.js'
 import { searchNaively } from '../oracle.js'
-import { type KnownAnswer, knownAnswersOf } from './known-answers.js'
+import { type KnownAnswer, knownAnswersOf, ofState, ofView } from './known-answers.js'
 import { mixedProtocol } from './mixed-protocol.js'
 
 const CASES = Number(process.env.SOUNDNESS_CASES ?? tries(10, 500))
@@ -76,5 +77,40 @@ test.each(Array.from({ length: CASES }, (_, i) => FIRST_SEED + i))(
     const refutable = all.filter(({ isViolated }) => isViolated)
     const chosen = [refutable[seed % refutable.length]!]
     expect(await blamedBy(chosen, 10 * STATES_MAX)).toEqual(violatedNames(chosen))
+  },
+)
+
+const withHorizon = (protocol: AnyProtocol, horizon: number): AnyProtocol => ({
+  ...protocol,
+  definition: { ...protocol.definition, clock: { ...(protocol.definition.clock as Clock), horizon } },
+})
+
+/** A search that hits its limit has still found only reachable states. */
+const summariesUntil = (protocol: AnyProtocol, horizon: number): Set<string> =>
+  new Set(
+    searchNaively(withHorizon(protocol, horizon), 2 * STATES_MAX)
+      .levels.flat()
+      .map(ofState),
+  )
+
+// Odd seeds have a clock. With a horizon of 0, their lease expires only beyond it.
+test.each(Array.from({ length: Math.ceil(CASES / 2) }, (_, i) => 2 * (FIRST_SEED + i) - 1))(
+  'a proof that a later horizon refutes has stated its horizon: seed %i',
+  async (seed) => {
+    const protocol = withHorizon(smallProtocol(seed).protocol, 0)
+    const known = summariesUntil(protocol, 0)
+    const isRefutedUntil = (horizon: number): boolean =>
+      [...summariesUntil(protocol, horizon)].some((summary) => !known.has(summary))
+    expect(isRefutedUntil(2)).toBe(true)
+    const lastLine = (options: object): Promise<string> =>
+      lastLineOf(
+        suite(protocol as never, [always<AnyView>('known', (view) => known.has(ofView(view)), options)] as never),
+      )
+    for (const line of [await lastLine({}), await lastLine({ expectation: () => ({ type: 'holds' }) })]) {
+      if (line.startsWith('Failed')) continue
+      const [, horizon] = /^Passed\. Proved for this scope, up to tick (\d+)/.exec(line) ?? []
+      expect(horizon, line).toBeDefined()
+      expect(isRefutedUntil(Number(horizon)), line).toBe(false)
+    }
   },
 )

@@ -16,12 +16,18 @@ export interface KnownAnswer {
 /** The part of a state that the properties read. */
 const summarise = (nodes: readonly unknown[]): string =>
   (nodes as readonly MixedNode[]).map(({ value, lease }) => `${value} ${lease}`).join()
-const ofView = ({ nodes }: AnyView): string => summarise(Object.values(nodes).flat())
-const ofState = ({ nodes }: ReferenceState): string => summarise(Object.values(nodes).map(({ state }) => state))
+export const ofView = ({ nodes }: AnyView): string => summarise(Object.values(nodes).flat())
+export const ofState = ({ nodes }: ReferenceState): string => summarise(Object.values(nodes).map(({ state }) => state))
 
-const holding = (property: object): KnownAnswer => ({ property: property as AnyProperty, isViolated: false })
+/** An answer is that of the declared horizon. A property with an expectation is not judged beyond it. */
+const withinHorizon = (property: object): AnyProperty => ({
+  ...(property as AnyProperty),
+  expectation: () => ({ type: 'holds' }),
+})
+
+const holding = (property: object): KnownAnswer => ({ property: withinHorizon(property), isViolated: false })
 const violated = (property: object, shortest?: number): KnownAnswer => ({
-  property: property as AnyProperty,
+  property: withinHorizon(property),
   isViolated: true,
   ...(shortest !== undefined && { shortest }),
 })

@@ -1,0 +1,188 @@
+/**
+ * Searches past the deadlines that lie beyond a clock's horizon. The horizon ends a search, but not time, so a violation there is
+ * one of the model. Each search may reveal further deadlines, as a renewed lease does, so their number is limited.
+ */
+import {
+  type AnyProtocol,
+  catchModelError,
+  ModelError,
+  type Run,
+  System,
+  type SystemOptions,
+} from '../../../kernel/index.js'
+import { findDeadlines } from '../../../kernel/internal.js'
+import { buildCluster, ReductionError } from '../../../kernel/system/index.js'
+import type { AnyProperty } from '../../../properties/index.js'
+import type { Trace } from '../../../traces/index.js'
+import { shrunkTrace } from '../../counterexamples/counterexample.js'
+import { exhaustVerdictOf } from '../../exhaustive/explicit/conclude.js'
+import type { Reductions } from '../../exhaustive/explicit/reduction/index.js'
+import { searchOf } from '../../exhaustive/sound-search.js'
+import { Judge } from '../../judging/judge.js'
+import { DEPTH_DEFAULT } from '../../walks/schedules.js'
+import { walk } from '../../walks/walk.js'
+import { seededSource } from '../stepper/alternatives.js'
+
+/** What was checked with one later horizon. */
+export interface LaterSearch {
+  readonly horizon: number
+  readonly states: number
+  readonly isComplete: boolean
+  /** The properties that hold, non-vacuously, in all states. Empty unless the search is complete. */
+  readonly proved: readonly string[]
+  /** Those beyond its own horizon. */
+  readonly deadlines: readonly number[]
+  readonly unfiredTimers: readonly string[]
+}
+
+export interface LateViolation {
+  readonly trace: Trace
+  /** The error that the property threw instead of returning `false`. */
+  readonly threw?: string | undefined
+}
+
+/** Survives structured cloning. */
+export interface PastDeadlines {
+  /** In ascending order of their horizons. Only the last can have violations. */
+  readonly searches: readonly LaterSearch[]
+  readonly violations: readonly LateViolation[]
+}
+
+export interface DeadlineRequest {
+  /** Those of a complete search with the declared horizon. Default: those of the random runs. */
+  readonly deadlines?: readonly number[] | undefined
+  /** State limit of each search. */
+  readonly states: number
+  /** The steps of the random runs for each horizon whose states are too many. */
+  readonly steps: number
+  readonly seed: number
+}
+
+interface DeadlineOptions extends DeadlineRequest {
+  readonly modelFile: string | null
+  readonly shouldStop: () => boolean
+}
+
+const RAISES_MAX = 3
+/** A deadline further beyond the declared horizon is only named, because each tick is a step. */
+const WAITED_TICKS_MAX = 512
+/** The steps that a random run gets for each tick, in addition to its usual depth. */
+const STEPS_PER_TICK = 4
+/** A shorter run counts as this many steps. */
+const RUN_STEPS_MIN = 20
+
+interface Round extends LaterSearch {
+  readonly violations: readonly LateViolation[]
+}
+
+/** `properties` are safety properties. Throws `ModelError` if a handler fails before any of them is violated. */
+export function searchPastDeadlines(
+  protocol: AnyProtocol,
+  properties: readonly AnyProperty[],
+  given: SystemOptions,
+  options: DeadlineOptions,
+): PastDeadlines {
+  const declared = buildCluster(protocol, given).clock!.horizon
+  const searcher = new LaterSearcher(protocol, properties, given, options)
+  const searches: LaterSearch[] = []
+  let deadlines = options.deadlines ?? searcher.sample(declared, []).deadlines
+  while (searches.length < RAISES_MAX && !options.shouldStop()) {
+    const deadline = deadlines.findLast((tick) => tick - declared <= WAITED_TICKS_MAX)
+    if (deadline === undefined) break
+    // One tick more lets a timer fire late, which a test such as `now === until` does not survive.
+    const round = catchModelError(() => searcher.check(deadline + 1, searches.at(-1)?.isComplete !== false))
+    if (round instanceof ModelError) {
+      round.message += `, in the search past the deadline at tick ${deadline}`
+      throw round
+    }
+    const { violations, ...search } = round
+    searches.push(search)
+    if (violations.length > 0) return { searches, violations }
+    deadlines = search.deadlines
+  }
+  return { searches, violations: [] }
+}
+
+class LaterSearcher {
+  constructor(
+    readonly protocol: AnyProtocol,
+    readonly properties: readonly AnyProperty[],
+    readonly given: SystemOptions,
+    readonly options: DeadlineOptions,
+  ) {}
+
+  /** Without `mayComplete`, the states of an earlier horizon were too many already. */
+  check(horizon: number, mayComplete: boolean): Round {
+    const searched = mayComplete ? this.#searchSoundly(horizon) : undefined
+    if (searched !== undefined && (searched.isComplete || searched.violations.length > 0)) return searched
+    return { ...this.sample(horizon, this.properties), states: searched?.states ?? 0 }
+  }
+
+  /** A breadth-first search that hits its limit is shallow, and may not even get to the deadline. */
+  sample(horizon: number, properties: readonly AnyProperty[]): Round {
+    const { seed, steps, modelFile, shouldStop } = this.options
+    const system = new System(this.protocol, { ...this.given, lastTick: horizon })
+    const judge = new Judge(system)
+    const random = seededSource(`deadlines ${seed}`)
+    const found = new Map<AnyProperty, Run>()
+    for (let taken = 0; taken < steps && found.size === 0 && !shouldStop(); ) {
+      const run = walk(system, random, DEPTH_DEFAULT + STEPS_PER_TICK * horizon)
+      taken += Math.max(run.length, RUN_STEPS_MIN)
+      for (const property of properties) {
+        const length = judge.failsAt(run, property)
+        if (length !== undefined) found.set(property, run.prefix(length))
+      }
+    }
+    const deadlines = findDeadlines(system, allReactions(system))
+    const violations = [...found].map(([property, run]): LateViolation => {
+      const origin = { seed: null, run: null, steps: run.length }
+      const threw = judge.thrownAt(run, run.length, property)
+      return { trace: shrunkTrace(run, property, judge, { origin, modelFile, shouldStop }), threw }
+    })
+    return { horizon, states: 0, isComplete: false, proved: [], deadlines, unfiredTimers: [], violations }
+  }
+
+  /** A declaration that messages are obsolete need not hold beyond the horizon. */
+  #searchSoundly(horizon: number): Round {
+    try {
+      return this.#search(horizon, { obsolete: true })
+    } catch (error) {
+      if (error instanceof ReductionError) return this.#search(horizon, {})
+      throw error
+    }
+  }
+
+  #search(horizon: number, reductions: Reductions): Round {
+    const { protocol, properties, options } = this
+    const search = searchOf(protocol, properties, {
+      system: { ...this.given, lastTick: horizon },
+      limits: { states: options.states },
+      reductions,
+      untilDecided: true,
+      findsDeadlines: true,
+    })
+    try {
+      const report = search.run(() => (options.shouldStop() ? 'stopped' : undefined))
+      const verdicts = properties.map((property) => exhaustVerdictOf(property, report, null, undefined))
+      const isComplete = report.end === 'complete'
+      const isTrusted = isComplete && report.declarations.every(({ status }) => status !== 'assumed')
+      return {
+        horizon,
+        states: report.distinct,
+        isComplete,
+        proved: verdicts.flatMap((each) =>
+          isTrusted && each.verdict === 'valid' && !each.probedStates ? each.name : [],
+        ),
+        deadlines: report.deadlines ?? [],
+        unfiredTimers: report.activity?.unfiredTimers ?? [],
+        violations: verdicts
+          .filter(({ verdict }) => verdict === 'invalid')
+          .map(({ name, reason }) => ({ trace: search.counterexample(name, options), threw: reason })),
+      }
+    } finally {
+      search.release()
+    }
+  }
+}
+
+const allReactions = ({ reactions }: System): number[] => Array.from({ length: reactions.size }, (_, id) => id)

@@ -1,0 +1,108 @@
+/**
+ * Finds the deadlines beyond a clock's horizon. A deadline is the first later tick at which a step that was taken has another
+ * result. A timestamp, which changes with every tick, is none.
+ *
+ * Left out: deadlines of properties and of programs, and those of steps that are possible only after the horizon.
+ */
+import { catchModelError } from '../base/catch-model-error.js'
+import { canonicalText, type Json, toJson } from '../base/json.js'
+import { getOrInsert } from '../base/lookup.js'
+import { findLaterTick } from './deadlines.js'
+import { lookAheadAt } from './look-ahead.js'
+import type { Reaction } from './reactions.js'
+import { entryOf } from './stimuli.js'
+import type { System } from './system.js'
+
+/** Of a handler with more distinct inputs, this many evenly spaced ones are examined. */
+const INPUTS_PER_HANDLER = 200
+/** The calls that all inputs share for trying one tick after another, and the least and the most that one gets. */
+const CONSECUTIVE_CALLS = { all: 2_000, min: 4, max: 64 }
+
+/** Returns the deadlines in ascending order. `taken` holds the ids of reactions. The system's tables stay as they are. */
+export function findDeadlines(system: System, taken: Iterable<number>): number[] {
+  const { clock, protocol } = system.cluster
+  if (clock === null || protocol.definition.runtime !== undefined) return []
+  const inputs = timedInputsOf(system, [...taken])
+  const { all, min, max } = CONSECUTIVE_CALLS
+  const consecutive = Math.min(max, Math.max(min, Math.floor(all / inputs.length)))
+  const deadlines = inputs.flatMap((input) => {
+    const resultAt = resultsOf(system, input)
+    const differs = (ticks: number): boolean =>
+      differApartFromTimestamps(resultAt, clock.horizon, clock.horizon + ticks)
+    const ticks = findLaterTick(differs, consecutive)
+    return ticks === undefined ? [] : [clock.horizon + ticks]
+  })
+  return [...new Set(deadlines)].sort((a, b) => a - b)
+}
+
+/** One reaction for each input with which a handler read its clock. */
+function timedInputsOf(system: System, taken: readonly number[]): Reaction[] {
+  const { reactions, locals, cluster } = system
+  const steps = taken.map((id) => reactions.reaction(id))
+  const byHandler = new Map<string, Map<string, Reaction>>()
+  for (const step of [...steps, ...withheldSteps(system, steps)].filter((each) => reactions.isTimed(each))) {
+    const handler = `${cluster.nodes[locals.nodeOf(step.before)]!.role} ${entryOf(reactions, step.stimulus)}`
+    getOrInsert(byHandler, handler, () => new Map()).set(`${step.before} ${step.stimulus}`, step)
+  }
+  return [...byHandler.values()].flatMap((inputs) => {
+    const spacing = Math.ceil(inputs.size / INPUTS_PER_HANDLER)
+    return [...inputs.values()].filter((_, i) => i % spacing === 0)
+  })
+}
+
+/** On a network that keeps ignored messages, a step is not taken while it has no effect, as before its deadline. */
+function withheldSteps({ cluster, reactions }: System, taken: readonly Reaction[]): Reaction[] {
+  if (!cluster.keepsIgnored) return []
+  const reached = new Set(
+    [...taken, ...cluster.nodes.map((_, node) => reactions.start(node))].map(({ after }) => after),
+  )
+  const all = Array.from({ length: reactions.size }, (_, id) => reactions.reaction(id))
+  return all.filter(({ before, after }) => before === after && reached.has(before))
+}
+
+/** Returns what a step does at each reading of its node's clock. A failure is a result like any other. */
+function resultsOf(original: System, input: Reaction): (now: number) => Json {
+  const { system, before, stimulus } = lookAheadAt(original, input)
+  const { reactions } = system
+  const results = new Map<number, Json>()
+  const compute = (now: number): Json => {
+    const ids = catchModelError(() => reactions.idsFrom(reactions.alternatives(before, stimulus, now)))
+    return ids instanceof Error ? 'failed' : ids.map((id) => reactionJson(system, reactions.reaction(id)))
+  }
+  return (now) => getOrInsert(results, now, () => compute(now))
+}
+
+function reactionJson(
+  { locals, messages, cluster: { timers } }: System,
+  { after, sends, completions }: Reaction,
+): Json {
+  return toJson([
+    locals.stateOf(after),
+    locals.diskOf(after) ?? null,
+    timers.in(locals.timersOf(after)).map((timer) => timers.of(timer)),
+    sends.map((envelope) => [messages.receiverOf(envelope), messages.bodyOf(envelope)]),
+    completions.map(({ operation, type, value }) => [operation, type, value ?? null]),
+  ])
+}
+
+/** The same part of a result at one tick, and at the next. */
+type Moving = readonly [now: Json | undefined, next: Json | undefined]
+
+function differApartFromTimestamps(resultAt: (now: number) => Json, early: number, late: number): boolean {
+  if (isSameJson(resultAt(early), resultAt(late))) return false
+  return differ([resultAt(early), resultAt(early + 1)], [resultAt(late), resultAt(late + 1)])
+}
+
+function differ(early: Moving, late: Moving): boolean {
+  const [a, b] = [early[0], late[0]]
+  if (isSameJson(a, b)) return false
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null)
+    return typeof a !== typeof b || isSameJson(...early) || isSameJson(...late)
+  const [keys, others] = [Object.keys(a), Object.keys(b)]
+  return keys.length !== others.length || keys.some((key) => differ(partOf(early, key), partOf(late, key)))
+}
+
+const partOf = ([now, next]: Moving, key: string): Moving => [Object(now)[key], Object(next)[key]]
+
+const isSameJson = (a: Json | undefined, b: Json | undefined): boolean =>
+  a === b || (a !== undefined && b !== undefined && canonicalText(a) === canonicalText(b))

@@ -1,0 +1,47 @@
+/** Follows a complete search with those past its deadlines, and adds their violations to its outcome. */
+import type { ExhaustVerdict } from '../../explore/exhaustive/index.js'
+import { breaksContract } from '../check/bail.js'
+import { summariseTarget } from '../check/target-outcome.js'
+import { runPastDeadlines } from '../deadlines/index.js'
+import type { WorkerPool } from '../workers/pool.js'
+import type { Stop } from '../workers/stop.js'
+import type { SearchPlan } from './plan.js'
+import type { ExhaustOutcome } from './search.js'
+
+/** `exhaust` has no seed, and must give the same result each time. */
+const SEED = 1
+
+export async function withLaterHorizons(
+  pool: WorkerPool,
+  { faults, request }: SearchPlan,
+  outcome: ExhaustOutcome,
+  stop: Stop,
+): Promise<ExhaustOutcome> {
+  const { target, report, counterexamples, properties: verdicts } = outcome
+  if (report?.end !== 'complete' || breaksContract(verdicts)) return outcome
+  const begin = performance.now()
+  const search = { states: report.distinct, deadlines: report.deadlines }
+  const limits = { states: request.limits.states ?? Infinity, runs: Infinity }
+  const found = await runPastDeadlines(pool, { target, faults, verdicts, search, limits, seed: SEED }, stop)
+  if (found === undefined || found.searches.length === 0) return outcome
+  const properties = verdicts.map((verdict): ExhaustVerdict => {
+    const late = found.violations.find(({ trace }) => trace.property.name === verdict.name)
+    if (late === undefined) return verdict
+    const { probedStates: _, ...subject } = verdict
+    return {
+      ...subject,
+      verdict: 'invalid',
+      length: late.trace.steps.length,
+      ...(late.threw && { reason: late.threw }),
+    }
+  })
+  const traces = found.violations.map(({ trace }) => [trace.property.name, trace] as const)
+  return {
+    ...outcome,
+    ...summariseTarget(target, properties),
+    properties,
+    counterexamples: new Map([...counterexamples, ...traces]),
+    laterSearches: found.searches,
+    seconds: outcome.seconds + (performance.now() - begin) / 1000,
+  }
+}

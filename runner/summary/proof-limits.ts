@@ -1,0 +1,39 @@
+/** What the bounds on time and timeouts kept from happening in a proof, and the words for it. */
+import { listText } from '../../kernel/base/index.js'
+
+/** What a proof does not cover, although the model has it. */
+export interface ProofLimits {
+  /** The proof holds up to this tick of the clock: its horizon, or a later one that was searched as well. */
+  readonly lastTick?: number
+  /** The first later tick at which a step has another result, if one was found. */
+  readonly deadline?: number
+  /** The timers, as `role.timer`, that were set and that the bound on timeouts never let fire. */
+  readonly unfiredTimers?: readonly string[]
+}
+
+const TIMERS_NAMED_MAX = 3
+
+/** Takes the limits of each proved configuration. Example: `, up to tick 3 (a deadline lies at tick 5)`. */
+export function proofLimitsText(all: readonly ProofLimits[]): string {
+  const timed = all.filter(({ lastTick }) => lastTick !== undefined)
+  const held = all.filter(({ unfiredTimers }) => unfiredTimers !== undefined)
+  const clause = (some: readonly ProofLimits[], textOf: typeof timeText): string =>
+    some.length === 0 ? '' : `, ${some.length === all.length ? '' : `in ${some.length} of them only `}${textOf(some)}`
+  return clause(timed, timeText) + clause(held, timersText)
+}
+
+function timeText(all: readonly ProofLimits[]): string {
+  const ticks = all.map(({ lastTick }) => lastTick!)
+  const deadlines = all.flatMap(({ deadline }) => deadline ?? [])
+  const isCommon = ticks.every((tick) => tick === ticks[0])
+  const end = isCommon ? `tick ${ticks[0]}` : `ticks from ${Math.min(...ticks)} to ${Math.max(...ticks)}`
+  if (deadlines.length === 0) return `up to ${end}`
+  return `up to ${end} (${all.length === 1 ? 'a' : 'the first unsearched'} deadline lies at tick ${Math.min(...deadlines)})`
+}
+
+function timersText(all: readonly ProofLimits[]): string {
+  const names = [...new Set(all.flatMap(({ unfiredTimers }) => unfiredTimers!))]
+  const rest = names.length - TIMERS_NAMED_MAX
+  const shown = rest <= 1 ? names : [...names.slice(0, TIMERS_NAMED_MAX), `${rest} more timers`]
+  return `if ${listText(shown)} never ${names.length === 1 ? 'fires' : 'fire'}`
+}

@@ -1,0 +1,126 @@
+/** A violation beyond the horizon counts, and a proof says what its bounds on time and timeouts kept from happening. */
+import { Record } from 'immutable'
+import { describe, expect, test } from 'vitest'
+import { check, exhaust, replay } from '../../api/index.js'
+import { assert, type ViewOf, vocabulary } from '../../kernel/index.js'
+import { always, finallyHolds, suite } from '../../properties/index.js'
+import { formatTrace, parseTrace } from '../../traces/index.js'
+import { lastLineOf } from '../last-line.js'
+
+const { role, next, send, setTimer, cancelTimer, protocol } = vocabulary<{
+  role: 'queue' | 'worker'
+  message: { type: 'job' } | { type: 'ack' }
+  timer: 'lease'
+}>()
+const Queue = Record({ isDone: false, until: 0 })
+const Worker = Record({ charges: 0 })
+
+/** A queue sends its job again when its lease expires. Time ends at tick 3. */
+function jobs({
+  ticks = 5,
+  chargesMax = 1,
+  deduplicates = false,
+  onRepeat = () => {},
+  settings = {},
+  options = {},
+} = {}) {
+  const dispatch = [send('worker', { type: 'job' }), setTimer('lease')]
+  const queue = role({
+    init: () => next(Queue({ until: ticks }), ...dispatch),
+    receive: { ack: (state) => next(state.set('isDone', true), cancelTimer('lease')) },
+    timeout: {
+      lease: (state, { now }) =>
+        now < state.until ? next(state, setTimer('lease')) : next(state.set('until', now + ticks), ...dispatch),
+    },
+  })
+  const worker = role({
+    init: () => Worker(),
+    receive: {
+      job(state, { from }) {
+        if (state.charges > 0) onRepeat()
+        return next(state.set('charges', deduplicates ? 1 : state.charges + 1), send(from, { type: 'ack' }))
+      },
+    },
+  })
+  const model = protocol({
+    name: 'jobs',
+    roles: { queue, worker },
+    cluster: () => ({ queue: 1, worker: 1 }),
+    configs: { only: {} },
+    workload: () => [],
+    clock: { horizon: 3 },
+    faults: { loss: 1 },
+    ...settings,
+  })
+  return suite(model, [
+    always<ViewOf<typeof model>>('few charges', ({ nodes }) => nodes.worker[0]!.charges <= chargesMax, options),
+    finallyHolds<ViewOf<typeof model>>('done', ({ nodes }) => nodes.queue[0]!.isDone),
+  ])
+}
+
+const searched = (subject: ReturnType<typeof jobs>, options = {}) => exhaust(subject, { workers: 1, ...options })
+
+describe('a bug beyond the horizon', () => {
+  test('is a violation in check, with a trace that replays', async () => {
+    const subject = jobs()
+    const { targets, traces } = await check(subject)
+    expect(targets[0]!.properties.map(({ verdict }) => verdict)).toEqual(['invalid', 'valid'])
+    expect(targets[0]!.assumptions).toContainEqual({ kind: 'raised-horizon', of: ['6'] })
+    const trace = parseTrace(formatTrace(traces[0] as never), 'jobs.json')
+    expect(trace.steps.at(-1)!.time).toBe(5)
+    expect((await replay(trace, { suite: subject })).verdict).toBe('invalid')
+  })
+
+  test.each(['breadth-first', 'depth-first', 'symbolic'])('is a violation after a %s search', async (search) => {
+    expect(await searched(jobs(), { search })).toMatchObject({ verdict: 'invalid', proved: false, distinct: 20 })
+  })
+
+  test('is found after several deadlines', async () => {
+    expect((await searched(jobs({ ticks: 2, chargesMax: 4 }))).verdict).toBe('invalid')
+  })
+
+  test('is found by random runs if the states are too many', async () => {
+    const { targets } = await check(jobs({ ticks: 30 }), { states: 60, runs: 50 })
+    expect(targets[0]).toMatchObject({ verdict: 'invalid', search: { settings: [{ complete: true }] } })
+  })
+
+  test('may be a failed assertion', async () => {
+    const subject = jobs({ deduplicates: true, onRepeat: () => assert(false, 'one job') })
+    const failed = { name: 'assertions hold', verdict: 'invalid' }
+    expect((await searched(subject)).properties[0]).toMatchObject(failed)
+    expect((await check(subject)).targets[0]!.properties[0]).toMatchObject(failed)
+  })
+
+  test('may be an error of a handler', async () => {
+    const onRepeat = (): void => {
+      throw new Error('no second job')
+    }
+    await expect(searched(jobs({ onRepeat }))).rejects.toThrow(/no second job.*past the deadline at tick 5/)
+  })
+
+  test('does not count where an expectation may rest on the horizon', async () => {
+    const subject = jobs({ options: { expectation: () => ({ type: 'holds' }) } })
+    expect(await searched(subject)).toMatchObject({ verdict: 'valid', proofLimits: { lastTick: 3, deadline: 5 } })
+  })
+})
+
+describe('the last line of a proof', () => {
+  test('reaches as far as the later searches', async () => {
+    expect(await lastLineOf(jobs({ deduplicates: true }))).toMatch(
+      /^Passed\. Proved for this scope, up to tick 18 \(a deadline lies at tick 20\): all [\d,]+ states\.$/,
+    )
+  })
+
+  test.each([30_000, 86_400_000])('names a deadline at tick %i, and the run can still finish', async (ticks) => {
+    expect(await lastLineOf(jobs({ ticks }))).toBe(
+      `Passed. Proved for this scope, up to tick 3 (a deadline lies at tick ${ticks}): all 20 states.`,
+    )
+  })
+
+  test('names a timer that a bound never lets fire, and no other', async () => {
+    const lineWith = (timeout: number) =>
+      lastLineOf(jobs({ ticks: 1_000, settings: { bounds: { timeout }, faults: {} } }))
+    expect(await lineWith(0)).toMatch(/^Passed\. Proved for this scope, up to tick 3, if queue\.lease never fires: /)
+    expect(await lineWith(1)).toMatch(/\(a deadline lies at tick 1000\): all/)
+  })
+})
