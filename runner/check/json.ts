@@ -12,7 +12,7 @@ import { breaksContract } from './bail.js'
 import { isCutByViolation, isTargetProved } from './proof.js'
 import { type CheckContext, plannedRuns } from './report-context.js'
 import type { BeyondBoundsOutput, CheckOutput, CounterexampleOutput, TargetOutput } from './result.js'
-import { checkAssumptions, evidenceOf } from './summary.js'
+import { checkAssumptions, checkEvidence } from './summary.js'
 import { type BeyondBounds, savedFailureFile, type TargetOutcome } from './target-outcome.js'
 import { beyondBoundsCommand } from './wording/beyond-bounds-text.js'
 import { guidedCommand } from './wording/commands.js'
@@ -64,7 +64,7 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
   // For a planted bug, prefer the property that must catch it.
   const names = [...(target.caughtBy === null ? [] : [target.caughtBy]), ...ranked.map(({ name }) => name)]
   const strongest = strongestHolding(properties)
-  const { limits: proofLimits } = evidenceOf(outcome)
+  const { limits: proofLimits } = checkEvidence(outcome)
   const first = names.map(counterexampleOf).find((found) => found !== undefined)
   const modelFile = context.checkFiles && relativeTo('.', target.reference.file)
   return {

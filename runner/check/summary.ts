@@ -25,13 +25,13 @@ export function summariseCheck(
     ...outcome,
     isExemptFromVerdict: !isOverview && !countsTowardsVerdict(outcome.target, context),
     isCutByBail: isCutByBail(outcome),
-    evidence: evidenceOf(outcome),
+    evidence: checkEvidence(outcome),
     failsBeyondBounds: outcome.beyondBounds && [beyondBoundsText(outcome.beyondBounds)],
   }))
   return summariseIn(context, results)
 }
 
-export function evidenceOf(outcome: TargetOutcome): PassEvidence {
+export function checkEvidence(outcome: TargetOutcome): PassEvidence {
   const passes = outcome.properties.filter((each) => each.verdict === 'valid' && !isReachability(each))
   const search = outcome.searched?.requested
   const proofs = passes.filter((each) => isPassProved(outcome, each))

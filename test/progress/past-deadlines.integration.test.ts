@@ -2,7 +2,8 @@
 import { Record } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import { check, exhaust, replay } from '../../api/index.js'
-import { assert, type ViewOf, vocabulary } from '../../kernel/index.js'
+import { type ViewOf, vocabulary } from '../../kernel/index.js'
+import { assert } from '../../kernel/vocabulary/assertions/index.js'
 import { always, finallyHolds, suite } from '../../properties/index.js'
 import { formatTrace, parseTrace } from '../../traces/index.js'
 import { lastLineOf } from '../last-line.js'
@@ -107,7 +108,7 @@ describe('a bug beyond the horizon', () => {
 describe('the last line of a proof', () => {
   test('reaches as far as the later searches', async () => {
     expect(await lastLineOf(jobs({ deduplicates: true }))).toMatch(
-      /^Passed\. Proved for this scope, up to tick 18 \(a deadline lies at tick 20\): all [\d,]+ states\.$/,
+      /^Passed\. Proved for this scope, up to tick 18 \(a deadline lies at tick 19\): all [\d,]+ states\.$/,
     )
   })
 

@@ -20,8 +20,8 @@ import type { Reductions } from '../../exhaustive/explicit/reduction/index.js'
 import { searchOf } from '../../exhaustive/sound-search.js'
 import { Judge } from '../../judging/judge.js'
 import { DEPTH_DEFAULT } from '../../walks/schedules.js'
+import { seededSource } from '../../walks/seeded-source.js'
 import { walk } from '../../walks/walk.js'
-import { seededSource } from '../stepper/alternatives.js'
 
 /** What was checked with one later horizon. */
 export interface LaterSearch {

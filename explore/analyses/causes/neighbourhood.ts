@@ -7,7 +7,8 @@ import { followTrace } from '../../following/follow-trace.js'
 import { Judge } from '../../judging/judge.js'
 import type { Scheduler } from '../../walks/schedulers/index.js'
 import { uniform } from '../../walks/schedulers/uniform.js'
-import { continueRandomly, seededSource } from '../stepper/alternatives.js'
+import { seededSource } from '../../walks/seeded-source.js'
+import { continueRandomly } from '../stepper/alternatives.js'
 
 export const RECHECK_RUNS = 120
 /** The steps of a run after its start. */

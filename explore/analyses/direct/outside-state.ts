@@ -1,6 +1,6 @@
 /** Finds the properties that read a value which the model changes outside its state. */
 import { declarationOf, locationSuffix, type ModelWarning, makeWarning } from '../../../kernel/guards/index.js'
-import type { AnyProtocol } from '../../../kernel/index.js'
+import { type AnyProtocol, modelKind } from '../../../kernel/index.js'
 import { findOutsideWrite } from '../../../kernel/user-code/source/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { type UnknownVerdict, unknownVerdict } from '../../judging/unknown-cause.js'
@@ -13,9 +13,11 @@ interface OutsideRead {
 
 /** Such a value holds what all runs have written so far. Calls cannot show that, because it soon stops changing. */
 export function findOutsideReads(protocol: AnyProtocol, properties: readonly AnyProperty[]): OutsideRead[] {
-  const { machine, roles, runtime } = protocol.definition
+  const { roles, runtime } = protocol.definition
   if (runtime !== undefined) return []
-  const model = [machine ?? protocol, ...Object.values(roles)].flatMap((part) => declarationOf(part) ?? [])
+  const model = [modelKind(protocol).declaredModel(protocol), ...Object.values(roles)].flatMap(
+    (part) => declarationOf(part) ?? [],
+  )
   return properties.flatMap((property) => {
     const site = declarationOf(property)
     const write = site && findOutsideWrite(property.name, site, model)

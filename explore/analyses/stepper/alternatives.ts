@@ -1,5 +1,5 @@
 /** Counterfactuals of a run: the outcome of each alternative event, and of random continuations of each prefix. */
-import seedrandom from 'seedrandom'
+
 import { classifyProperty, isReachability } from '../../../kernel/base/property-kinds/index.js'
 import {
   type ChosenEvent,
@@ -17,6 +17,7 @@ import type { ReportChoice } from '../../../traces/report/index.js'
 import type { Judge } from '../../judging/judge.js'
 import type { RandomSource } from '../../walks/schedulers/index.js'
 import { uniform } from '../../walks/schedulers/uniform.js'
+import { seededSource } from '../../walks/seeded-source.js'
 
 interface Alternative {
   readonly event: ScheduledEvent
@@ -180,9 +181,4 @@ export function continueRandomly(run: Run, random: RandomSource, depthMax: numbe
     run.take({ event, alternative: count > 1 ? random.nextInt(0, count - 1) : 0 })
   }
   return run
-}
-
-export function seededSource(seed: string): RandomSource {
-  const random = seedrandom(seed)
-  return { nextInt: (min, max) => min + Math.floor(random() * (max - min + 1)) }
 }

@@ -6,8 +6,8 @@ import {
   isStepProperty,
 } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, ModelError, protocolName, type Run, type State, System } from '../../../kernel/index.js'
-import { InapplicableReduction, ReductionError } from '../../../kernel/system/index.js'
 import { findDeadlines } from '../../../kernel/internal.js'
+import { InapplicableReduction, ReductionError } from '../../../kernel/system/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { shrinkRun, type Trace } from '../../../traces/index.js'
 import { searchActivityOf } from '../../judging/coverage/activity.js'

@@ -15,7 +15,7 @@ import {
   isIteration,
   keyName,
   nodesWithin,
-  resultsOf,
+  returnedBy,
   type SyntaxNode,
   stringOf,
 } from './tree.js'
@@ -198,7 +198,7 @@ export class CallChain {
     if (key === undefined || !isNode(owner)) return []
     if (owner.type === 'Program') return this.#exported(owner, key)
     if (this.isDeep && owner.type === 'CallExpression')
-      return this.#membersOf(owner, key, () => this.definitionsOf(owner.callee!).filter(isFunction).flatMap(resultsOf))
+      return this.#membersOf(owner, key, () => this.definitionsOf(owner.callee!).filter(isFunction).flatMap(returnedBy))
     const [declared = owner] = owner.type === 'NewExpression' ? this.definitionsOf(owner.callee!) : []
     const body = declared.childNodes.find(({ type }) => type === 'ClassBody') ?? declared
     const member = hasMembers(body) ? body.childNodes.findLast((each) => keyName(each) === key) : undefined

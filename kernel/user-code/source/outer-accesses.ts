@@ -118,7 +118,7 @@ class AccessWalker {
   #frameOf(host: SyntaxNode, call: SyntaxNode | undefined, frame: Frame, receiver?: SyntaxNode): Frame {
     const entries: [SyntaxNode | 'this', readonly ValuePart[]][] = host.params!.map((parameter, i) => [
       parameter,
-      this.#partsOf(call?.arguments![i], frame),
+      this.#partsOf(call?.arguments?.[i], frame),
     ])
     entries.push(['this', this.#partsOf(receiver, frame)])
     return new Map(entries.filter(([, parts]) => parts.length > 0))

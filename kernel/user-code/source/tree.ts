@@ -53,7 +53,7 @@ export const contains = (outer: SyntaxNode, inner: SyntaxNode): boolean =>
 export const isFunction = ({ type }: SyntaxNode): boolean => /^(Arrow)?Function(Expression|Declaration)$/.test(type)
 
 /** Lists the expressions that a function returns. */
-export const resultsOf = (host: SyntaxNode): SyntaxNode[] =>
+export const returnedBy = (host: SyntaxNode): SyntaxNode[] =>
   host.expression === true
     ? [host.body as SyntaxNode]
     : nodesWithin(host).filter(
