@@ -86,7 +86,9 @@ describe('a bug beyond the horizon', () => {
   })
 
   test('may be a failed assertion', async () => {
-    const subject = jobs({ deduplicates: true, onRepeat: () => assert(false, 'one job') })
+    const { protocol: model, properties } = jobs({ deduplicates: true, onRepeat: () => assert(false, 'one job') })
+    // A `finally` would add the probes of a run that cannot finish, which are slow.
+    const subject = suite(model as never, [properties[0]] as never)
     const failed = { name: 'assertions hold', verdict: 'invalid' }
     expect((await searched(subject)).properties[0]).toMatchObject(failed)
     expect((await check(subject)).targets[0]!.properties[0]).toMatchObject(failed)
