@@ -7,6 +7,7 @@ import {
   isStepProperty,
 } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, ModelError, protocolName, type Run, type State, System } from '../../../kernel/index.js'
+import { findDeadlines } from '../../../kernel/internal.js'
 import { InapplicableReduction, ReductionError } from '../../../kernel/system/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { shrinkRun, type Trace } from '../../../traces/index.js'
@@ -69,6 +70,7 @@ export class SymbolicChecker implements SearchAttempt {
   #end: SearchReport['end'] = 'running'
   #reason: string | undefined
   #error: SearchError | undefined
+  #deadlines: readonly number[] | undefined
   #polls = 0
   #isExplored = false
 
@@ -167,6 +169,7 @@ export class SymbolicChecker implements SearchAttempt {
     const never = findUnusedHandlers({ system, taken: () => taken })
     const findings = this.#monitor.findings()
     const status = this.#end === 'complete' ? 'verified' : 'assumed'
+    if (this.options.findsDeadlines && this.#end === 'complete') this.#deadlines ??= findDeadlines(system, taken)
     return {
       ...NOT_MEASURED,
       end: this.#end,
@@ -184,6 +187,7 @@ export class SymbolicChecker implements SearchAttempt {
         ...searchActivityOf(system, taken, [...this.#monitor.budgetsDecremented]),
         ...refinementActivityOf(this.#steps.judges),
       },
+      ...(this.#deadlines && { deadlines: this.#deadlines }),
       storage: { ...NOT_MEASURED.storage, bytes: sets.allocatedBytes },
       diagrams: { contexts: contexts.all.length, vertices: sets.vertices },
       handlerCalls: system.reactions.handlerCalls,
