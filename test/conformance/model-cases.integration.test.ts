@@ -13,11 +13,13 @@ const SUBJECTS = [
   'own-models',
   'pipelines',
   'projects',
+  'proofs',
   'raft',
   'reports',
   'scenarios',
   'sentences',
   'steps',
+  'transactions',
   'variants',
   'verdicts',
 ]
