@@ -81,7 +81,7 @@ export function describeAsyncGuide({ app, sh, install }: Installation): void {
       const proofs = [...outputs].filter(([command]) => command.includes(' exhaust '))
       expect(proofs).toHaveLength(3)
       for (const [command, output] of proofs) {
-        expect(output, command).toMatch(/Proved for this scope: all [\d,]+ states/)
+        expect(output, command).toMatch(/Proved for this scope(, up to tick 2)?: all [\d,]+ states/)
         expect(output, command).toMatch(/ \d proved, 2 reached /)
       }
     })
