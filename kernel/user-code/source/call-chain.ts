@@ -4,6 +4,7 @@
  * relative imports, inheritance, and the objects that functions return.
  */
 import type { SourceLocation } from '../../base/errors.js'
+import { getOrInsert } from '../../base/lookup.js'
 import { bindingOf, isReference, scopeDeclaredBy } from './bindings.js'
 import { findCall, loadSource, type SourceFile } from './file.js'
 import { findExport, importedSourceOf } from './imports.js'
@@ -40,6 +41,8 @@ export class CallChain {
   readonly #sources = new Set<SourceFile>()
   /** Definitions may be circular. */
   readonly #open = new Set<SyntaxNode>()
+  /** A result that was found while another definition was open may be incomplete, and is not kept. */
+  readonly #definitions = new Map<SyntaxNode, SyntaxNode[]>()
   #calls: readonly (SyntaxNode | undefined)[] | undefined
 
   /** @param name what the call declares, which tells its row of a table from the others */
@@ -66,7 +69,8 @@ export class CallChain {
   }
 
   definitionsOf(node: SyntaxNode): SyntaxNode[] {
-    return this.#resolve(node).filter(isNode)
+    if (this.#open.size > 0) return this.#resolve(node).filter(isNode)
+    return getOrInsert(this.#definitions, node, () => this.#resolve(node).filter(isNode))
   }
 
   argumentAt(index: number): SyntaxNode[] {

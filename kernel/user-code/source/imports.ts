@@ -1,4 +1,5 @@
 /** Resolves the relative imports of a model's source, without a loader. */
+import { getOrInsert } from '../../base/lookup.js'
 import { isToolSource, toPath } from '../location.js'
 import { loadSource, readSourceText, type SourceFile } from './file.js'
 import { type SyntaxNode, stringOf } from './tree.js'
@@ -14,12 +15,17 @@ export function findModuleFile(path: string): string | undefined {
   return [path.replace(/\.([cm]?)js(x?)$/, '.$1ts$2'), ...candidates].find((each) => readSourceText(each))
 }
 
+const imported = new WeakMap<SyntaxNode, SourceFile | null>()
+
 /** Returns the user's file that an `import` or `export … from` in `importer` names by a relative path. */
 export function importedSourceOf(importer: SourceFile, declaration: SyntaxNode): SourceFile | undefined {
-  const specifier = stringOf(declaration.source)
-  const path = specifier?.startsWith('.') ? resolvePath(importer.file, specifier) : undefined
-  const file = path === undefined || isToolSource(path) ? undefined : findModuleFile(path)
-  return file === undefined ? undefined : loadSource(file)
+  const load = (): SourceFile | null => {
+    const specifier = stringOf(declaration.source)
+    const path = specifier?.startsWith('.') ? resolvePath(importer.file, specifier) : undefined
+    const file = path === undefined || isToolSource(path) ? undefined : findModuleFile(path)
+    return file === undefined ? null : loadSource(file)
+  }
+  return getOrInsert(imported, declaration, load) ?? undefined
 }
 
 export interface Export {

@@ -125,7 +125,8 @@ class AccessWalker {
   }
 
   #partsOf(node: SyntaxNode | undefined, frame: Frame, depth = 0): readonly ValuePart[] {
-    if (node === undefined || depth > 2 * PATH_MAX) return []
+    // The variable of a loop has `null` as its first value.
+    if (!node || depth > 2 * PATH_MAX) return []
     const within = (owner: SyntaxNode | undefined, key: string | undefined): ValuePart[] =>
       this.#partsOf(owner, frame, depth + 1).map(({ root, path }) => ({
         root,
@@ -145,7 +146,7 @@ class AccessWalker {
       const parts = within(parent.parent, keyName(parent))
       return parts.length > 0 ? parts : this.#rootsOf(node)
     }
-    const aliased = role === 'VariableDeclarator.id' ? this.#partsOf(parent.init ?? undefined, frame, depth + 1) : []
+    const aliased = role === 'VariableDeclarator.id' ? this.#partsOf(parent.init, frame, depth + 1) : []
     const values = aliased.length > 0 ? aliased : (frame.get(binding) ?? this.#rootsOf(node))
     return role === 'VariableDeclarator.id' ? [{ root: binding, path: [] }, ...values] : values
   }

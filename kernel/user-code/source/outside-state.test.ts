@@ -80,6 +80,7 @@ test.for<Parameters<typeof declare>>([
   [DB, 'new Table().save(id); const own = new Table(); own.save(id)', 'return db.has(id)'],
   [`${DB}; db.save(1); [2, 3].forEach((id) => db.save(id))`, 'return db.rows[0]', 'return db.has(id)'],
   ['', 'return id', 'return ids.includes(id)'],
+  ['', 'for (const { a } of state) a.n++', 'for (const { a } of rows) if (a.n) return false'],
   ['const MAX = 3; const less = (n) => --n', 'let left = MAX; left--; less(MAX)', 'return id < MAX'],
   ['const empty = Set()', 'return empty.add(id)', 'return empty.size === 0'],
   [
