@@ -32,6 +32,9 @@ export const noteTitle = ({ label }: Note): string => TITLES[label] ?? label
 
 export const isHeadline = ({ label }: Note): boolean => label === 'BUG'
 
+/** These notes come last, because they say what to do about the violation. */
+export const isAdvice = ({ label }: Note): boolean => label === 'CHANGE' || label === 'SETTINGS'
+
 /** Whether the note describes an event after the last step. */
 export const continuesSteps = ({ label }: Note): boolean => label === 'IGNORED'
 

@@ -34,7 +34,7 @@ export class CounterexampleStream {
 
   /**
    * Reserves the target's diagram for the first of these violations, unless an earlier call has reserved it. Returns the
-   * property to be drawn, if any. Its advice and code are needed before `next`, which may wait for other targets.
+   * property to be drawn, if any. Its advice and code are computed before `next`, which may wait for other targets.
    */
   reserveDiagram(violations: ViolationsSoFar): string | undefined {
     if (this.options.isQuiet) return undefined
@@ -52,9 +52,11 @@ export class CounterexampleStream {
     this.#printers.set(target, printer)
     const hadDrawn = printer.hasDrawn
     if (this.#isDrawnElsewhere(violations)) return ''
-    const text = violations.isPartial
-      ? printer.diagram(runs, violations)
-      : printer.next(runs, violations, files, isFinal)
+    const text = violations.awaitsAdvice
+      ? printer.steps(runs, violations)
+      : violations.isPartial
+        ? printer.diagram(runs, violations)
+        : printer.next(runs, violations, files, isFinal)
     if (text === '' || target === this.#current) return text
     const gap = this.#current === undefined ? '' : '\n'
     this.#current = target

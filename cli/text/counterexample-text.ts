@@ -6,7 +6,7 @@ import { type AdvisedOutcome, counterexampleNotes } from '../../runner/counterex
 import { expected, type Target } from '../../runner/loading/index.js'
 import { faultlineCommand, isVerbose } from '../../runner/platform/index.js'
 import { findTitle, renderTrace, type Trace, type TraceProperty } from '../../traces/index.js'
-import { count } from '../../traces/render/index.js'
+import { count, isAdvice, renderNotes } from '../../traces/render/index.js'
 import type { Style } from './style.js'
 
 /** The result of checking or searching one target. */
@@ -109,6 +109,8 @@ export const counterexamplesText = (
 export class CounterexamplePrinter {
   /** The property whose run was drawn. */
   #drawn: string | undefined
+  /** That run, until its advice has been printed. */
+  #unadvised: Trace | undefined
   readonly #printed = new Set<string>()
 
   /** The printers of one report share `hints`, so that it names a command once. */
@@ -127,15 +129,22 @@ export class CounterexamplePrinter {
 
   readonly hasPrinted = (property: string): boolean => this.#printed.has(property)
 
-  /** Draws the first run, unless one has been drawn. */
-  diagram([first]: readonly SharedRun[], found: TargetFindings): string {
+  /** Draws the first run, unless one has been drawn. It leaves out the last notes, which `diagram` adds once the advice is known. */
+  steps([first]: readonly SharedRun[], found: TargetFindings): string {
     if (first === undefined || this.hasDrawn) return ''
     this.#drawn = first.names[0]!
-    return renderTrace(
-      { ...first.trace, code: found.code?.get(this.#drawn) },
-      this.style.render,
-      counterexampleNotes(found, first.trace, found.advice?.get(this.#drawn)),
-    )
+    this.#unadvised = first.trace
+    const notes = counterexampleNotes(found, first.trace).filter((note) => !isAdvice(note))
+    return renderTrace({ ...first.trace, code: found.code?.get(this.#drawn) }, this.style.render, notes)
+  }
+
+  /** Returns what is still missing of the diagram of the first run. */
+  diagram(runs: readonly SharedRun[], found: TargetFindings): string {
+    const steps = this.steps(runs, found)
+    if (this.#unadvised === undefined) return steps
+    const notes = counterexampleNotes(found, this.#unadvised, found.advice?.get(this.#drawn!)).filter(isAdvice)
+    this.#unadvised = undefined
+    return steps + renderNotes(notes, this.style.render)
   }
 
   /** Returns the text for what is new in `runs`. Unless `isFinal`, those that a planted bug does not cause wait for their common line. */

@@ -50,8 +50,10 @@ export interface CheckInputs {
   readonly reruns?: readonly Rerun[] | undefined
   /** Whether the runs that show expected results are kept for the next check. */
   readonly storesWitnesses?: boolean
-  /** Whether another configuration already has the counterexample that the report shows for this property. */
-  readonly isShownElsewhere?: ((property: string) => Promise<boolean>) | undefined
+  /** Whether another configuration already has a counterexample of this property, which should hold. */
+  readonly isFoundElsewhere?: (property: string) => Promise<boolean>
+  /** Whether the report needs no trace of a violation that is found elsewhere. */
+  readonly showsPropertyOnce?: boolean
   /** Makes the direct runs that start the check, or returns nothing if they can wait. Default: they cannot. */
   readonly openDirectly?: () => Promise<DirectReport | undefined>
   readonly shardFindings?: ShardFindings | undefined

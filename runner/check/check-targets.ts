@@ -17,7 +17,7 @@ import { FirstDirectRuns } from './first-direct-runs.js'
 import type { GuidedListener } from './guided/searches.js'
 import { type CheckPlan, isListedGroup } from './plan.js'
 import { countsTowardsVerdict } from './report-context.js'
-import type { SamplingPlan } from './sampling-plan.js'
+import { recheckBudgetOf, type SamplingPlan } from './sampling-plan.js'
 import { type Rerun, rerunSaved } from './saved-failures/rerun.js'
 import { storeUnshrunkRuns, updateAfterCheck, updateBeforeCheck } from './saved-failures/update.js'
 import { type RoundResult, TargetCheck } from './target-check.js'
@@ -65,18 +65,21 @@ export async function checkTargets(
     runDirectly({ pool, stop }, target, checkPlan.sampling.faults, PHASE_BUDGETS.direct.quick),
   )
   const entries: Entry[] = planned.map(({ target, plan }, position): Entry => {
-    const advise = async <Found extends ViolationsSoFar>(found: Found): Promise<Found> => {
+    const advise = async <Found extends ViolationsSoFar>(found: Found, onCode?: (found: Found) => void) => {
       const { hasAdvice, hasCode } = selectDetails(found)
-      return addCode(pool, await addAdvice(pool, found, plan.faults, stop, hasAdvice), stop, hasCode)
+      const withCode = await addCode(pool, found, stop, hasCode)
+      onCode?.(withCode)
+      return addAdvice(pool, withCode, plan.faults, stop, hasAdvice, recheckBudgetOf(plan))
     }
     const queue = new ViolationQueue(plan, advise)
     // Waiting for its turn makes the answer independent of the number of workers.
-    const isShownElsewhere = (property: string): Promise<boolean> =>
+    const isFoundElsewhere = (property: string): Promise<boolean> =>
       queue
         .awaitTurn()
         .then(() => entries.some((other) => other.target !== target && showsViolation(other, target, property)))
     const inputs = {
-      isShownElsewhere: checkPlan.isTextOnly && listed.includes(target) ? isShownElsewhere : undefined,
+      isFoundElsewhere,
+      showsPropertyOnce: checkPlan.isTextOnly === true && listed.includes(target),
       // A stored run yields no trace. The catalogue is not being edited, and a merge must repeat the jobs of its shards.
       storesWitnesses: usesDatabase && plan.expectationsOnly === true && !checkPlan.isOverview && !shardFindings,
       ...{ pool, target, stop, reruns: saved.get(target), shardFindings: shardFindings?.get(position) },

@@ -12,6 +12,8 @@ export interface ViolationsSoFar
   extends Pick<TargetOutcome, 'target' | 'properties' | 'counterexamples' | 'saved' | 'advice' | 'code'> {
   /** Other violations by the same runs are still being shrunk, and follow in the next report. */
   readonly isPartial?: boolean
+  /** Their remedies are still being rechecked. The next report has the same violations, with the advice. */
+  readonly awaitsAdvice?: boolean
 }
 
 /** Which violations get the details that cost further jobs. */

@@ -1,4 +1,5 @@
 /** The budgets of a check: those that flags give, and the defaults, which the configurations of a file share. */
+import { DEFAULT_RECHECK, QUICK_RECHECK, type RecheckBudget } from '../../explore/analyses/advice/index.js'
 import { DEPTH_DEFAULT, schedulerDefault, schedulerNamed, schedulers } from '../../explore/index.js'
 import { isSampledConfig } from '../../properties/internal.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
@@ -102,6 +103,9 @@ const REPEATING_COST = 4
 const LATE_RUNS_FROM = 2_000
 /** With at most this many runs, the user has asked for a short check, which rounds would not shorten. */
 const ONE_ROUND_RUNS_MAX = 1_000
+
+export const recheckBudgetOf = ({ bail, quick }: SamplingPlan): RecheckBudget =>
+  bail || quick !== undefined ? QUICK_RECHECK : DEFAULT_RECHECK
 
 /** An equal share per configuration, rounded down to thousands. */
 function overviewSteps(targets: readonly Target[]): number {

@@ -15,7 +15,11 @@ export class ViolationQueue {
 
   constructor(
     readonly plan: SamplingPlan,
-    readonly advise: (violations: ViolationsSoFar) => Promise<ViolationsSoFar>,
+    /** Passes the violations to `onCode` as soon as they lack only their advice. */
+    readonly advise: (
+      violations: ViolationsSoFar,
+      onCode: (violations: ViolationsSoFar) => void,
+    ) => Promise<ViolationsSoFar>,
   ) {}
 
   /** Ignores a report without a new urgent counterexample. */
@@ -24,10 +28,15 @@ export class ViolationQueue {
     const counterexamples = new Map<string, Trace>([...found.counterexamples].filter(([name]) => urgent.has(name)))
     if (counterexamples.size <= this.#count) return
     this.#count = counterexamples.size
-    const advised = await this.advise({ ...found, counterexamples, ...(this.advice && { advice: this.advice }) })
+    const known = { ...found, counterexamples, ...(this.advice && { advice: this.advice }) }
+    const advised = await this.advise(known, (withCode) => this.#send({ ...withCode, awaitsAdvice: true }))
     this.advice = advised.advice
-    if (this.#deliver) this.#deliver(advised)
-    else this.#held.push(advised)
+    this.#send(advised)
+  }
+
+  #send(violations: ViolationsSoFar): void {
+    if (this.#deliver) this.#deliver(violations)
+    else this.#held.push(violations)
   }
 
   /** Resolves once all earlier targets have finished the round. */

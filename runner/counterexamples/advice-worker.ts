@@ -3,6 +3,7 @@
 import {
   advise,
   type FailingScenario,
+  type RecheckBudget,
   Rechecker,
   type RemedyAdvice,
   uncheckedAdvice,
@@ -20,9 +21,10 @@ export function adviseAll(
   setting: FailingScenario,
   traces: readonly Trace[],
   shouldStop: () => boolean = () => false,
+  budget?: RecheckBudget,
 ): Map<string, RemedyAdvice> {
   const violated = traces.map((trace) => suite.properties.find(({ name }) => name === trace.property.name)!)
-  const rechecker = new Rechecker(suite, setting, violated, { shouldStop })
+  const rechecker = new Rechecker(suite, setting, violated, { shouldStop, budget })
   const timedOut = uncheckedAdvice(`they took longer than ${WATCHDOG_SECONDS} s`)
   const results = new Map(violated.map(({ name }) => [name, timedOut]))
   const run = (): void => {

@@ -1,6 +1,11 @@
 /** Adds rechecked advice to the outcome of a check or a search. Callers select only the violations that they will show. */
 
-import { type RemedyAdvice, uncheckedAdvice } from '../../explore/analyses/advice/index.js'
+import {
+  DEFAULT_RECHECK,
+  type RecheckBudget,
+  type RemedyAdvice,
+  uncheckedAdvice,
+} from '../../explore/analyses/advice/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { isAssertionsProperty } from '../../properties/internal.js'
@@ -34,6 +39,7 @@ export async function addAdvice<Outcome extends Violations>(
   faults: FaultBudgets,
   stop: Stop,
   isShown: AdviceFilter<Outcome>,
+  budget: RecheckBudget = DEFAULT_RECHECK,
 ): Promise<Outcome> {
   const { target, properties, counterexamples } = outcome
   // A planted bug is fixed in the code, not in the configuration.
@@ -48,7 +54,7 @@ export async function addAdvice<Outcome extends Violations>(
   if (traces.length === 0) return outcome
   // A remedy must be rechecked at least as far as its violation lies beyond the horizon.
   const lastTick = Math.max(...traces.map((trace) => lastTickOf(trace) ?? 0))
-  const job = pool.run({ type: 'advice', target: { ...wireTarget(target, faults), lastTick }, traces })
+  const job = pool.run({ type: 'advice', target: { ...wireTarget(target, faults), lastTick }, traces, budget })
   const result = (await optionalPart('the advice', awaitJob(pool, job, stop))) ?? { lost: 'the recheck failed' }
   if ('answer' in result) return { ...outcome, advice: new Map([...known, ...result.answer]) }
   const pending = target.properties.filter(

@@ -124,7 +124,7 @@ async function answer(
   }
   if (job.type === 'advice') {
     const { suite, options } = await loadWireTarget(job.target)
-    return adviseAll(suite, options, job.traces, shouldStop)
+    return adviseAll(suite, options, job.traces, shouldStop, job.budget)
   }
   // Loaded here, so that no other job waits for fast-check.
   if (job.type === 'experiment')

@@ -1,6 +1,6 @@
 /** The messages between the runner and its workers. Every type here must survive structured cloning. */
 
-import type { RemedyAdvice } from '../../explore/analyses/advice/index.js'
+import type { RecheckBudget, RemedyAdvice } from '../../explore/analyses/advice/index.js'
 import type { BoundedSearch, IdleDeliveries, ScopeProofs } from '../../explore/analyses/bounded/index.js'
 import type { BatchRequest, BatchResult, LassoRequest, LassoResult, StoredRun } from '../../explore/index.js'
 import type { GuidedRequest, GuidedResult, PathStep } from '../../explore/random/guided/index.js'
@@ -120,7 +120,12 @@ export type Job =
       readonly pastLemmas?: boolean
     }
   | { readonly type: 'scopes'; readonly target: WireTarget; readonly states: number }
-  | { readonly type: 'advice'; readonly target: WireTarget; readonly traces: readonly Trace[] }
+  | {
+      readonly type: 'advice'
+      readonly target: WireTarget
+      readonly traces: readonly Trace[]
+      readonly budget: RecheckBudget
+    }
   | { readonly type: 'shrink'; readonly request: ShrinkRequest }
   | { readonly type: 'experiment'; readonly experiment: ExperimentName; readonly seed: number }
   /** For a kind of worker that is defined outside the runner, along with its requests and answers. */

@@ -57,7 +57,7 @@ function titlePhrases(frame: CounterexampleFrame): Phrase[] {
   ]
 }
 
-const noteEntry = (note: Note): FrameEntry => ({
+export const noteEntry = (note: Note): FrameEntry => ({
   label: noteTitle(note),
   items: [phrase(partsToProse(noteParts(note)))],
 })

@@ -2,7 +2,7 @@
 
 import { listText } from '../../kernel/base/index.js'
 import { type SentencePart, sentencesOf, summaryOf } from '../explanation/index.js'
-import { capitaliseSentence, isHeadline, type Note, noteParts, noteTitle } from '../notes.js'
+import { capitaliseSentence, isAdvice, isHeadline, type Note, noteParts, noteTitle } from '../notes.js'
 import { propertyTitle } from '../property.js'
 import type { Report } from './report.js'
 
@@ -28,7 +28,7 @@ export function reportReasons(report: Report): readonly (readonly SentencePart[]
 /** The notes that have no section of their own, with the titles that they have in the terminal. Likely causes come first. */
 export const remarkSentences = (notes: readonly Note[] = []): SentencePart[][] =>
   notes
-    .filter((note) => !isHeadline(note) && !['CHANGE', 'SETTINGS'].includes(note.label))
+    .filter((note) => !isHeadline(note) && !isAdvice(note))
     .sort((a, b) => Number(a.step === undefined) - Number(b.step === undefined))
     .map((note) => [
       noteTitle(note),

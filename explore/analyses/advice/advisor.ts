@@ -40,7 +40,7 @@ export function advise(rechecker: Rechecker, property: AnyProperty, trace: Trace
 }
 
 function tryRemedies(rechecker: Rechecker, property: AnyProperty, trace: Trace): RemedyAdvice | undefined {
-  const { suite, config, scenario } = rechecker
+  const { suite, config, scenario, budget } = rechecker
   // Remedies that the suite expects to fail come last, which usually saves their recheck.
   const rank = (remedy: object): number => Number(rechecker.isDeclaredRefuted(property, remedy))
   const rejected: RejectedRemedy[] = []
@@ -50,8 +50,11 @@ function tryRemedies(rechecker: Rechecker, property: AnyProperty, trace: Trace):
     rejected.push(result)
   }
   const tried = formatRejections(suite, config, rejected)
-  if (rejected.some(({ outcome }) => outcome === 'inconclusive' || outcome === 'invalid'))
-    return { status: 'unknown', text: ['No remedy could be verified.', ...tried].join(' '), rejected }
+  const isInconclusive = rejected.some(({ outcome }) => outcome === 'inconclusive')
+  if (isInconclusive || rejected.some(({ outcome }) => outcome === 'invalid')) {
+    const hints = isInconclusive && budget.hint !== undefined ? [budget.hint] : []
+    return { status: 'unknown', text: ['No remedy could be verified.', ...tried, ...hints].join(' '), rejected }
+  }
 
   const expected = requiredOutcome(expectationIn(suite, property, scenario.config))
   // A limitation explains the violations that the suite foresees. It would misattribute any other one.

@@ -9,6 +9,7 @@ import { type Expectation, expectationIn, nameOfConfig, requiredOutcome } from '
 import { propertyTitle, systemOf, type Trace } from '../../../traces/index.js'
 import type { PropertyVerdict } from '../../judging/results.js'
 import { DEPTH_DEFAULT } from '../../walks/schedules.js'
+import { DEFAULT_RECHECK, type RecheckBudget } from './effort.js'
 import type { ConfigPatch, RecheckBound, RejectedRemedy, RemedyRejection, VerifiedRemedy } from './result.js'
 import { diffConfig, findScenarioChange, isSameValue } from './scenario.js'
 import { TRIAL_BATCH_RUNS, Trial } from './trial.js'
@@ -17,35 +18,23 @@ export interface FailingScenario extends SystemOptions {
   readonly config: string | object
 }
 
-interface RecheckEffort {
-  /** Random runs, a multiple of `TRIAL_BATCH_RUNS`. They are skipped after a complete search. */
-  readonly runs: number
-  readonly states: number
-}
-
 interface RecheckOptions {
-  /** Replaces `CONFIRMING_EFFORT`. */
-  readonly confirmingEffort?: RecheckEffort
+  /** Default: `DEFAULT_RECHECK`. */
+  readonly budget?: RecheckBudget | undefined
   readonly shouldStop?: () => boolean
 }
-
-/** Matches a default `check`, because a violation that survives a patch is often much rarer than the original. */
-const FULL_EFFORT: RecheckEffort = { runs: 10_000, states: 200_000 }
-/** Applies where the property's own `refuted` option says that it fails without the patch and holds with it. */
-const CONFIRMING_EFFORT: RecheckEffort = { runs: 2_000, states: 20_000 }
 
 /** A remedy gets at least this multiple of the runs, or states, that it took to find the violation. */
 const RUNS_MARGIN = 10
 const STATES_MARGIN = 4
 /** Runs after which a violation or a reachability guard counts as out of reach for sampling. */
 const RUNS_PATIENCE = 5_000
-/** State limit of any search. It bounds the time and memory that advice can take. */
-const STATES_MAX = 2_000_000
 
 const VIOLATED: RemedyRejection = { outcome: 'violated', reason: 'still violated' }
 
 export class Rechecker {
   readonly config: object
+  readonly budget: RecheckBudget
   /** Built without budget overrides, which would hide a patch's change to the faults. */
   readonly #system: System
   readonly #progress: readonly AnyProperty[]
@@ -60,6 +49,7 @@ export class Rechecker {
   ) {
     this.#system = new System(suite.protocol, { config: scenario.config })
     this.config = this.#system.cluster.config
+    this.budget = options.budget ?? DEFAULT_RECHECK
     this.#progress = buildProgressGuards(this.#system)
   }
 
@@ -89,8 +79,9 @@ export class Rechecker {
         (each) => each !== property && this.#expectation(each, this.scenario.config) === 'holds',
       )
       const guards = holding.filter((each) => isReachability(each) && this.#expectation(each, config) === 'holds')
+      const patience = Math.max(RUNS_MARGIN * TRIAL_BATCH_RUNS, this.#affordable(after, RUNS_PATIENCE))
       const lost = [...this.#progress, ...guards].find(
-        (guard) => isHitEarly(before, guard) && after.findRun(guard, RUNS_PATIENCE) === undefined,
+        (guard) => isHitEarly(before, guard) && after.findRun(guard, patience) === undefined,
       )
       if (lost !== undefined)
         return { patch, outcome: 'vacuous', reason: `vacuous, '${propertyTitle(lost)}' is no longer reached` }
@@ -122,30 +113,31 @@ export class Rechecker {
     before: Trial,
     after: Trial,
   ): RecheckBound | RemedyRejection {
-    const { confirmingEffort = CONFIRMING_EFFORT } = this.options
+    const { usual, confirming, statesMax } = this.budget
     const isPredicted =
       this.#expectation(property, this.scenario.config) === 'refuted' &&
       this.#expectation(property, this.#patch(remedy)) === 'holds'
-    const { runs: runsMin, states: statesMin } = isPredicted ? confirmingEffort : FULL_EFFORT
+    const { runs: runsMin, states: statesMin } = isPredicted ? confirming : usual
     const isDoubtful = this.isDeclaredRefuted(property, remedy)
-    if (after.findRun(property, isDoubtful ? RUNS_PATIENCE : TRIAL_BATCH_RUNS) !== undefined) return VIOLATED
+    const firstRuns = isDoubtful ? this.#affordable(after, RUNS_PATIENCE) : TRIAL_BATCH_RUNS
+    if (after.findRun(property, firstRuns) !== undefined) return VIOLATED
     const searchedStates = trace.origin.run === null ? (trace.searched?.states ?? 0) : 0
-    const states = Math.max(statesMin, Math.min(STATES_MAX, STATES_MARGIN * searchedStates))
+    const states = Math.max(statesMin, Math.min(statesMax, STATES_MARGIN * searchedStates))
     const { verdict, bound } = after.search(property, { states })
     if (verdict.verdict === 'invalid') return VIOLATED
     if (bound.complete || verdict.cause === 'no-progress') return rejectUnlessValid(verdict) ?? bound
     if (isDoubtful) return { outcome: 'inconclusive', reason: 'the suite declares the property refuted there too' }
     if (isLiveness(property)) {
       const isShallow = bound.steps <= trace.steps.length
-      const last = isShallow ? after.search(property, { states: STATES_MAX }) : { verdict, bound }
+      const last = isShallow ? after.search(property, { states: statesMax }) : { verdict, bound }
       const coversLasso = last.bound.complete || last.bound.steps > trace.steps.length
       return rejectUnlessValid(last.verdict) ?? (coversLasso ? last.bound : tooShallowRejection(trace))
     }
 
     // Control experiment: random runs count as evidence only if they find the violation without the patch.
-    const control = before.findRun(property, RUNS_PATIENCE)
+    const control = before.findRun(property, this.#affordable(before, RUNS_PATIENCE))
     const needed = Math.ceil((RUNS_MARGIN * ((control ?? 0) + 1)) / TRIAL_BATCH_RUNS) * TRIAL_BATCH_RUNS
-    const runs = Math.max(runsMin, needed)
+    const runs = Math.max(this.#affordable(after, runsMin), needed)
     if (after.findRun(property, runs) !== undefined) return VIOLATED
     const sampled = {
       ...bound,
@@ -165,7 +157,7 @@ export class Rechecker {
       lastTick,
       ...(isWorkloadReplaced ? { workload: workload! } : {}),
     }
-    const deep = this.#trial(reduced, trace).search(property, { depth, states: STATES_MAX })
+    const deep = this.#trial(reduced, trace).search(property, { depth, states: statesMax })
     const isDeepEnough = deep.bound.complete || deep.bound.steps >= depth
     return (
       rejectUnlessValid(deep.verdict) ??
@@ -176,9 +168,15 @@ export class Rechecker {
   /** Whether a violation is observed with the patch. One that the suite predicts gets more runs. */
   #isBroken(property: AnyProperty, config: string | object, after: Trial): boolean {
     if (this.#expectation(property, config) !== 'refuted') return isHitEarly(after, property)
-    if (isLiveness(property))
-      return after.search(property, { states: CONFIRMING_EFFORT.states }).verdict.verdict === 'invalid'
-    return after.findRun(property, CONFIRMING_EFFORT.runs) !== undefined
+    const { runs, states } = this.budget.confirming
+    if (isLiveness(property)) return after.search(property, { states }).verdict.verdict === 'invalid'
+    return after.findRun(property, this.#affordable(after, runs)) !== undefined
+  }
+
+  /** As many of these runs as the budget of steps allows, in whole batches. */
+  #affordable(trial: Trial, runs: number): number {
+    const batches = Math.max(1, Math.floor(this.budget.steps / Math.max(1, trial.firstBatchSteps())))
+    return Math.min(runs, batches * TRIAL_BATCH_RUNS)
   }
 
   /** Prefers a named configuration, which may have optional fields that the first configuration lacks. */

@@ -39,6 +39,7 @@ export class Trial implements SamplingContext {
   readonly ledger = new Ledger()
   readonly sampler: Sampler
   readonly findings: PropertyFindings
+  #firstBatchSteps: number | undefined
   readonly #reports = new Map<string, SearchReport>()
 
   /** Throws `ModelError` if the protocol cannot be set up. */
@@ -58,19 +59,33 @@ export class Trial implements SamplingContext {
    */
   findRun(property: AnyProperty, runs: number): number | undefined {
     const { findings, ledger } = this
-    const { seed, depth, wanted, watched, shouldStop } = this.options
+    const { wanted, watched } = this.options
     if (!findings.properties.includes(property)) return undefined
+    this.firstBatchSteps()
     const firstRun = (): number | undefined => ledger.about(property.name).witness?.origin.run
     const isEvaluated = (each: AnyProperty): boolean =>
-      findings.runs === 0 || isReachability(each) || wanted.includes(each) || watched.includes(each)
-    const select = (open: readonly string[]): string[] => {
-      if (firstRun() !== undefined) return []
-      if (shouldStop()) throw new RecheckStopped(STOPPED)
-      return findings.properties.filter((each) => isEvaluated(each) && open.includes(each.name)).map(({ name }) => name)
-    }
-    runPhasesOrThrow([randomRuns({ seed, depth, runs, batchRuns: TRIAL_BATCH_RUNS, select })], this)
+      isReachability(each) || wanted.includes(each) || watched.includes(each)
+    this.#sample(runs, (each) => firstRun() === undefined && isEvaluated(each))
     const run = firstRun()
     return run !== undefined && run < runs ? run : undefined
+  }
+
+  /** The steps of the first batch of runs, which it makes if need be. */
+  firstBatchSteps(): number {
+    if (this.#firstBatchSteps === undefined) this.#sample(TRIAL_BATCH_RUNS, () => true)
+    this.#firstBatchSteps ??= this.findings.steps
+    return this.#firstBatchSteps
+  }
+
+  /** Continues the runs up to this total, while an open property is selected. */
+  #sample(runs: number, isSelected: (property: AnyProperty) => boolean): void {
+    const { seed, depth, shouldStop } = this.options
+    const select = (open: readonly string[]): string[] => {
+      const selected = this.findings.properties.filter((each) => open.includes(each.name) && isSelected(each))
+      if (selected.length > 0 && shouldStop()) throw new RecheckStopped(STOPPED)
+      return selected.map(({ name }) => name)
+    }
+    runPhasesOrThrow([randomRuns({ seed, depth, runs, batchRuns: TRIAL_BATCH_RUNS, select })], this)
   }
 
   sampledVerdict(property: AnyProperty): LedgerVerdict {

@@ -1,14 +1,14 @@
 /** Applies the shipped remedies to every violation that the catalogue expects in a named configuration. */
 import { describe, expect, test } from 'vitest'
 import { listRemedies } from '../../../explore/analyses/advice/advisor.js'
-import { advise, Rechecker, type RemedyAdvice } from '../../../explore/analyses/advice/index.js'
+import { advise, DEFAULT_RECHECK, Rechecker, type RemedyAdvice } from '../../../explore/analyses/advice/index.js'
 import { oneIn, splitCases } from '../../../test/long-cases.js'
 import { findCounterexample } from '../../../test/remedies.js'
 import { isThorough } from '../../../test/thorough.js'
 import { type AnyProperty, catalogue, expectationOf, propertiesFor, type Suite } from '../../index.js'
 
 /** Lowers only the minimum for remedies that the suite predicts to work. Each recheck still scales to its violation. */
-const OPTIONS = isThorough ? {} : { confirmingEffort: { runs: 300, states: 3_000 } }
+const OPTIONS = isThorough ? {} : { budget: { ...DEFAULT_RECHECK, confirming: { runs: 300, states: 3_000 } } }
 
 const listRefuted = (suite: Suite, config: string): AnyProperty[] =>
   propertiesFor(suite, config).filter((property) => expectationOf(property, config) === 'refuted')

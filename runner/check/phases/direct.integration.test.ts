@@ -62,7 +62,9 @@ async function checkStore(properties: Property<View>[], flags: Partial<CheckFlag
         return answer
       })
       return runCheck(['store'], withDefaults(CHECK_OPTIONS, { database: false, ...flags }), pool, {
-        onViolations: ({ counterexamples }) => shown.push(...counterexamples.keys()),
+        onViolations({ counterexamples, awaitsAdvice }) {
+          if (awaitsAdvice) shown.push(...counterexamples.keys())
+        },
       })
     }),
   )

@@ -59,7 +59,7 @@ const SHORTEST_FIRST: readonly JudgedOn[] = ['steps', 'states', 'histories', 'qu
 
 /** Where a report draws one counterexample and `--bail` ends it there, the other violations of that run are only named. */
 function isLeftOutByBail(state: CheckState, { name }: CheckedProperty): boolean {
-  if (!state.plan.bail || state.inputs.isShownElsewhere === undefined) return false
+  if (!state.plan.bail || !state.inputs.showsPropertyOnce) return false
   const violated = state.verdicts().filter((each) => isSafety(each) && hasUnexpectedViolation([each]))
   const [, ...others] = SHORTEST_FIRST.flatMap((judgedOn) =>
     violated.filter(({ kind }) => PROPERTY_KINDS[kind].judgedOn === judgedOn),
@@ -78,13 +78,7 @@ export function shrinkFinding(state: CheckState, property: CheckedProperty, work
 }
 
 async function shrink(
-  {
-    inputs: { pool, stop, isShownElsewhere },
-    target: checked,
-    wire,
-    plan: { seed, depth, proofStates },
-    ledger,
-  }: CheckState,
+  { inputs: { pool, stop, isFoundElsewhere, showsPropertyOnce }, target: checked, wire, plan, ledger }: CheckState,
   fact: WitnessFact | StallFact,
   verdict: CheckedProperty,
   workers: number,
@@ -92,8 +86,11 @@ async function shrink(
   const { property, origin, path } = fact
   const run = path ?? origin.run
   if (run === undefined) return
-  if (isShownElsewhere && verdict.expected === 'holds' && (await isShownElsewhere(property))) return
-  const request = { property, seed: origin.guided?.seed ?? seed, run, depth, proofStates, workers }
+  const isRepeated = verdict.expected === 'holds' && (await isFoundElsewhere?.(property)) === true
+  if (isRepeated && showsPropertyOnce) return
+  // The search for a shorter run costs far more than shrinking, and one short run is enough to understand a bug.
+  const proofStates = isRepeated ? 0 : plan.proofStates
+  const request = { property, seed: origin.guided?.seed ?? plan.seed, run, depth: plan.depth, proofStates, workers }
   const target = isLiveness(verdict) ? { ...wire, properties: [property] } : wire
   let trace: Trace | undefined
   const isUnexpected = verdict.verdict === 'invalid' && !isReachability(verdict) && verdict.expected === 'holds'

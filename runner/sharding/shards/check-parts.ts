@@ -7,6 +7,7 @@ import type { ShardFindings } from '../../check/options.js'
 import { shardFindingsOf } from '../../check/phases/shards.js'
 import type { CheckPlan } from '../../check/plan.js'
 import { countsTowardsVerdict } from '../../check/report-context.js'
+import { recheckBudgetOf } from '../../check/sampling-plan.js'
 import { rerunSaved } from '../../check/saved-failures/rerun.js'
 import { TargetCheck } from '../../check/target-check.js'
 import type { TargetOutcome } from '../../check/target-outcome.js'
@@ -112,7 +113,8 @@ async function logAdvice(
   const lacksTrace = outcome.properties.some(
     (property) => property.verdict === 'invalid' && isAdvised(property) && !outcome.counterexamples.has(property.name),
   )
-  if (isLead || !lacksTrace) await addAdvice(pool, outcome, plan.faults, stop, isAdvised).catch(() => {})
+  if (isLead || !lacksTrace)
+    await addAdvice(pool, outcome, plan.faults, stop, isAdvised, recheckBudgetOf(plan)).catch(() => {})
 }
 
 function partText({ plan, isLead }: TargetPart, runs: number): string {
