@@ -1,6 +1,5 @@
 /** The state that the phases share while they check one target. */
 
-import type { DirectReport } from '../../explore/analyses/direct/index.js'
 import { toModel } from '../../explore/exhaustive/model/index.js'
 import { type BatchResult, PropertyFindings } from '../../explore/index.js'
 import {
@@ -54,8 +53,6 @@ export interface CheckInputs {
   readonly isFoundElsewhere?: (property: string) => Promise<boolean>
   /** Whether the report needs no trace of a violation that is found elsewhere. */
   readonly showsPropertyOnce?: boolean
-  /** Makes the direct runs that start the check, or returns nothing if they can wait. Default: they cannot. */
-  readonly openDirectly?: () => Promise<DirectReport | undefined>
   readonly shardFindings?: ShardFindings | undefined
   readonly onBatch?: (batch: BatchResult) => void
   readonly onGuided?: GuidedListener
@@ -83,8 +80,6 @@ export class CheckState implements PhaseContext {
   readonly guidedProgress = { safety: new GuidedProgress(), liveness: new GuidedProgress() }
   /** The budget of the longest direct runs so far; undefined if the check makes none. */
   directSteps: number | undefined
-  /** Set if direct runs that were put off show that searches misjudge a property. The check must start again without it. */
-  hasSearchedMisjudged = false
   /** The whole budgets, and the part of them that is due by now. */
   plan: SamplingPlan
   round: Round
@@ -113,17 +108,8 @@ export class CheckState implements PhaseContext {
     this.work.checked = allProperties(target)
   }
 
-  /** Keeps only the direct runs, so that the check can start again without the properties that they found to be misjudged. */
-  restarted(): CheckState {
-    const state = new CheckState(this.inputs, this.unsupported)
-    state.work.direct = this.work.direct
-    state.directSteps = this.directSteps
-    return state
-  }
-
-  /** Only `--bail` ends a check before its budgets are spent, unless it is to start again. */
+  /** Only `--bail` ends a check before its budgets are spent. */
   get isAnswered(): boolean {
-    if (this.hasSearchedMisjudged) return true
     if (this.plan.bail !== true) return false
     const failsAgain = this.ledger.about(ASSERTIONS_HOLD).witness?.source === 'saved'
     return failsAgain || hasUnexpectedViolation(this.verdicts())

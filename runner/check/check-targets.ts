@@ -10,10 +10,7 @@ import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 import { withBackgroundBudgets } from './background-budgets.js'
 import { BAIL, breaksContract, hasUnexpectedViolation, unstartedOutcome } from './bail.js'
-import { PHASE_BUDGETS } from './budgets.js'
-import { needsDirectRuns, runDirectly } from './direct-runs.js'
 import type { DetailSelector, ViolationsSoFar } from './early-violations.js'
-import { FirstDirectRuns } from './first-direct-runs.js'
 import type { GuidedListener } from './guided/searches.js'
 import { type CheckPlan, isListedGroup } from './plan.js'
 import { countsTowardsVerdict } from './report-context.js'
@@ -60,10 +57,6 @@ export async function checkTargets(
   updateBeforeCheck([...saved.values()].flat())
   const progress = new ProgressCounter(planned.length, onProgress)
   const listed = checkPlan.groups.flatMap((group) => (isListedGroup(group, checkPlan) ? group.targets : []))
-  const ordered = inOrderOfRounds(planned).map(({ target }) => target)
-  const firstDirectRuns = new FirstDirectRuns(ordered.filter(needsDirectRuns), (target) =>
-    runDirectly({ pool, stop }, target, checkPlan.sampling.faults, PHASE_BUDGETS.direct.quick),
-  )
   const entries: Entry[] = planned.map(({ target, plan }, position): Entry => {
     const advise = async <Found extends ViolationsSoFar>(found: Found, onCode?: (found: Found) => void) => {
       const { hasAdvice, hasCode } = selectDetails(found)
@@ -83,7 +76,6 @@ export async function checkTargets(
       // A stored run yields no trace. The catalogue is not being edited, and a merge must repeat the jobs of its shards.
       storesWitnesses: usesDatabase && plan.expectationsOnly === true && !checkPlan.isOverview && !shardFindings,
       ...{ pool, target, stop, reruns: saved.get(target), shardFindings: shardFindings?.get(position) },
-      openDirectly: () => firstDirectRuns.open(target),
       onBatch: progress.addBatch,
       onGuided: progress.guidedListener(),
       onViolations: onViolations && ((found: ViolationsSoFar) => queue.add(found)),
@@ -133,8 +125,8 @@ export async function checkTargets(
 }
 
 /** A general configuration is the likeliest to show a bug, so it goes first. */
-function inOrderOfRounds<Item extends { readonly target: Target }>(items: readonly Item[]): Item[] {
-  const isFirst = ({ target }: Item): boolean => target.caughtBy === null && isGeneral(target)
+function inOrderOfRounds(items: readonly Entry[]): Entry[] {
+  const isFirst = ({ target }: Entry): boolean => target.caughtBy === null && isGeneral(target)
   return [...items.filter(isFirst), ...items.filter((each) => !isFirst(each))]
 }
 

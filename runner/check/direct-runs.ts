@@ -45,7 +45,6 @@ export function interruptedReport(properties: readonly { readonly name: string }
     doubts: properties.map(({ name }) => ({ property: name, gap, isMisjudged: false })),
     divergent: [],
     warnings: [],
-    mayRemember: false,
   }
 }
 

@@ -45,12 +45,11 @@ export class TargetCheck {
     for (this.#roundsDue++; this.#schedule.rounds < this.#roundsDue && !this.#state.isClosing; ) {
       this.#planRound(this.#state, plan, hasModelFailed)
       await this.#runRound(this.#state)
-      const { ledger, target, unsupported, hasSearchedMisjudged } = this.#state
+      const { ledger, target, unsupported } = this.#state
       const found = unsupportedBy(ledger.error?.error, target)
-      // Starting again ensures that no verdict rests on a part of the states, or on a search that a false violation ended.
-      if (found !== undefined) this.#state = new CheckState(this.inputs, [...unsupported, found])
-      else if (hasSearchedMisjudged) this.#state = this.#state.restarted()
-      else continue
+      if (found === undefined) continue
+      // Starting again ensures that no verdict rests on a part of the states.
+      this.#state = new CheckState(this.inputs, [...unsupported, found])
       this.#schedule = new RoundSchedule()
     }
     const { isClosing: isFinished, round } = this.#state

@@ -74,10 +74,10 @@ async function checkStore(properties: Property<View>[], flags: Partial<CheckFlag
 
 const { quick: QUICK, default: FULL } = PHASE_BUDGETS.direct
 
-test('only the first configuration starts with direct runs, and each proof gets the full ones, even with --quick', async () => {
+test('every configuration starts with direct runs, and each proof gets the full ones, even with --quick', async () => {
   const { directRuns, verdicts } = await checkStore([versionsAreSmall], { quick: true })
   expect(verdicts).toEqual([['valid'], ['valid']])
-  expect(directRuns).toEqual([`alone ${QUICK}`, `alone ${FULL}`, `tied ${FULL}`])
+  expect(directRuns).toEqual([`alone ${QUICK}`, `alone ${FULL}`, `tied ${QUICK}`, `tied ${FULL}`])
 })
 
 test('a quick pass without a proof gets the quick direct runs', async () => {
@@ -127,4 +127,15 @@ test('a predicate that collects something only in a later configuration gets dir
   const { shown, outcomes } = await checkStore([collects])
   expect(shown).toEqual([])
   expect(outcomes[1]!.properties[0]).toMatchObject({ verdict: 'unknown', reason: expect.stringContaining("'seen'") })
+})
+
+test('so does one whose source does not show that, because it collects in a closure', async () => {
+  const collector = (seen: Set<number>) => (version: number) => seen.add(version).size
+  const countVersions = collector(new Set())
+  const collects = always<View>('collects', ({ nodes }) => {
+    const version = nodes.replica[1]!.versions.get('replica2')
+    return version === undefined || countVersions(version) < 2
+  })
+  const { shown, verdicts } = await checkStore([collects])
+  expect([shown, verdicts[1]]).toEqual([[], ['unknown']])
 })

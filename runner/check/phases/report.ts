@@ -5,14 +5,11 @@
 import type { CheckPhase, CheckState } from '../check-state.js'
 import { urgentViolations } from '../early-violations.js'
 import type { CheckedProperty } from '../result.js'
-import { confirmFindings } from './direct.js'
 import { shrinkFinding } from './shrink.js'
 
 export const reportViolations: CheckPhase = {
   isMandatory: true,
-  async run(state) {
-    if (await confirmFindings(state)) await state.inputs.onViolations?.(state.outcome())
-  },
+  run: (state) => state.inputs.onViolations?.(state.outcome()),
 }
 
 /** Shrinks and reports the violations of random runs, while the runs continue. Call `observe` after each batch. */
@@ -24,7 +21,6 @@ export function earlyReporter(state: CheckState): { observe(): void; finish(): P
   let count = 0
   const report = (properties: readonly CheckedProperty[], isPartial: boolean): void => {
     reported = reported.then(async () => {
-      if (!(await confirmFindings(state))) return
       await Promise.all(properties.map((property) => shrinkFinding(state, property, 1)))
       const traces = properties.flatMap((each) => ledger.finding(each)?.trace ?? [])
       const counterexamples = new Map(traces.map((trace) => [trace.property.name, trace]))

@@ -20,12 +20,10 @@ import { hasUnexpectedViolation } from '../bail.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
 import { urgentViolations } from '../early-violations.js'
 import type { CheckedProperty } from '../result.js'
-import { confirmFindings } from './direct.js'
 
 export const shrinkFindings = (isShrunk = (_property: string): boolean => true): CheckPhase => ({
   isMandatory: true,
   async run(state) {
-    if (!(await confirmFindings(state))) return
     const due = unshrunkFindings(state).filter(({ name }) => isShrunk(name))
     if (due.length > 0) state.announce(`shrinking of ${count(due.length, 'counterexample')}`)
     // Workers that have nothing to shrink help with the proofs of minimality.
