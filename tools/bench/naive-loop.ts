@@ -8,7 +8,7 @@ import { is } from 'immutable'
 import type { History } from '../../checkers/history/index.js'
 import type { Judge } from '../../explore/index.js'
 import { isHistoryProperty, isInvariant, isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
-import type { AnyView, NodeId, Run, System } from '../../kernel/index.js'
+import { type AnyView, type NodeId, type Run, type System, viewOf } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 
 interface Outcome {
@@ -37,6 +37,7 @@ interface RecordedStep {
   /** Absent for an event that runs no handler, such as a loss. */
   readonly reaction: RecordedReaction | undefined
   readonly history: History
+  readonly inFlight: AnyView['inFlight']
   readonly time: number
   readonly isUp: readonly boolean[]
   readonly isQuiescent: boolean
@@ -61,10 +62,12 @@ export function recordRun({ system, states, reactions, last }: Run, judge: Judge
   }
   const steps = reactions.map((id, index) => {
     const state = states[index + 1]!
+    const { history, inFlight, time } = viewOf(system, state)
     return {
       reaction: id < 0 ? undefined : recordReaction(id, index),
-      history: system.histories.eventsOf(state[at.history]!),
-      time: state[at.time] ?? 0,
+      history,
+      inFlight,
+      time,
       isUp: cluster.nodes.map((_, node) => system.isUp(state, node)),
       isQuiescent: judge.isQuiescent(state),
     }
@@ -131,7 +134,7 @@ export class NaiveLoop {
     return (outcome.options?.[alternative]?.[1] ?? outcome).state
   }
 
-  #viewOf(states: readonly unknown[], observers: object, { history, time, isUp }: RecordedStep): AnyView {
+  #viewOf(states: readonly unknown[], observers: object, { history, inFlight, time, isUp }: RecordedStep): AnyView {
     const ids = this.#ids
     const stateOf = (id: NodeId): unknown => states[this.#positions.get(id)!]
     const nodes: Record<string, unknown[]> = {}
@@ -143,6 +146,7 @@ export class NaiveLoop {
       config,
       observers,
       history,
+      inFlight,
       time,
       stateOf,
       isUp: (id: NodeId) => isUp[this.#positions.get(id)!],
