@@ -1,10 +1,10 @@
 /** The report files of `check`: `--report`, `--html` and `--junit`. */
-import { existsSync, statSync } from 'node:fs'
+import { statSync } from 'node:fs'
 import { dirname, resolve } from 'node:path'
 import type { CheckFlags, CheckRun } from '../../runner/check/index.js'
 import { isModelFile } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
-import { expectWritableFolder, UsageError, writeText } from '../../runner/platform/index.js'
+import { expectWritableFolder, statOf, UsageError, writeText } from '../../runner/platform/index.js'
 import { print } from '../print.js'
 import type { DrawnProperties } from '../text/counterexample-text.js'
 
@@ -44,7 +44,8 @@ export async function withReportFiles<T>({ html, junit }: ReportFlags, check: ()
   for (const file of [html, junit]) if (file !== undefined) expectWritableFile(file)
   if (html !== undefined && junit !== undefined && resolve(html) === resolve(junit))
     throw new UsageError(`expected different files for --html and --junit, got ${html} twice`)
-  const existing = (file: string | undefined) => (file !== undefined && existsSync(file) ? file : undefined)
+  // The reader of a pipe expects only one report.
+  const existing = (file: string | undefined) => (file !== undefined && statOf(file)?.isFile() ? file : undefined)
   await writeErrorReports({ html: existing(html), junit: existing(junit) }, UNFINISHED)
   try {
     return await check()

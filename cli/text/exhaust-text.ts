@@ -20,7 +20,7 @@ import {
   livenessGaps,
   livenessPassText,
 } from '../../runner/check/wording/index.js'
-import { laterStatesText } from '../../runner/deadlines/index.js'
+import { hasRunLater, laterStatesText } from '../../runner/deadlines/index.js'
 import {
   compareWithRecord,
   derivationText,
@@ -113,7 +113,8 @@ function searchExtent(
     ...livenessGaps(passes.flatMap(({ name }) => livenessCutOf(name, report) ?? [])),
     ...(probed === undefined ? [] : [`that runs can finish, except from ${count(probed, 'state')}`]),
   ]
-  const neverRan = advises ? neverRanLine(target, isVerbose() ? [] : report.never.handlersNever, unreached, style) : []
+  const handlersNever = report.never.handlersNever.filter((name) => !hasRunLater(outcome.laterSearches, name))
+  const neverRan = advises ? neverRanLine(target, isVerbose() ? [] : handlersNever, unreached, style) : []
   return {
     scope: [scopeSentence([{ target, budgets: coveredBudgets(report.budgets, outcome) }]) ?? ''],
     assumes: [assumptionPhrases([searchAssumptions(outcome)]).join('; ')],

@@ -47,7 +47,9 @@ test.for<[string, number, Handler]>([
   ['the end of a timestamped message', 7, (state, now) => (now < 7 ? next(state, pong(now)) : next(state))],
   ['a renewal', 6, (state, now) => next(now < 6 ? state : state.set('seenAt', now + 6))],
   ['a timer', 5, (state, now) => (now < 5 ? next(state) : next(state, setTimer('tidy')))],
-  ['one tick only', 20, (state, now) => next(state.set('count', now === 20 ? 1 : 0))],
+  ['one tick only', 100, (state, now) => next(state.set('count', now === 100 ? 1 : 0))],
+  ['a countdown', 11, (state, now) => next(state.set('count', 10 - now))],
+  ['a timestamp that jumps', 8, (state, now) => next(state.set('seenAt', now < 8 ? now : now + 50))],
   ['a distant tick', 30_000, (state, now) => next(state.set('count', now < 30_000 ? 0 : 1))],
 ])('finds the deadline of %s', ([, deadline, handler]) => {
   expect(deadlinesOf(handler)).toEqual([deadline])
@@ -56,7 +58,10 @@ test.for<[string, number, Handler]>([
 test.for<[string, Handler]>([
   ['no clock', (state) => next(state.set('count', 1))],
   ['a deadline within the horizon', (state, now) => next(state.set('count', now < 3 ? 0 : 1))],
-  ['timestamps', (state, now) => next(state.merge({ seenAt: 10 * now + 1, label: `at ${now}` }), pong(now))],
+  [
+    'timestamps',
+    (state, now) => next(state.merge({ seenAt: 10 * now + 1, count: now / 10, label: `at ${now}` }), pong(now)),
+  ],
   ['timestamps in collections', (state, now) => next(state.merge({ log: List([now]), byTime: Map([[now, 'a']]) }))],
 ])('finds no deadline in a handler with %s', ([, handler]) => {
   expect(deadlinesOf(handler)).toEqual([])

@@ -16,7 +16,7 @@ import type { System } from './system.js'
 /** Of a handler with more distinct inputs, this many evenly spaced ones are examined. */
 const INPUTS_PER_HANDLER = 200
 /** The calls that all inputs share for trying one tick after another, and the least and the most that one gets. */
-const CONSECUTIVE_CALLS = { all: 2_000, min: 4, max: 64 }
+const CONSECUTIVE_CALLS = { all: 3_000, min: 4, max: 512 }
 
 /** Returns the deadlines in ascending order. `taken` holds the ids of reactions. The system's tables stay as they are. */
 export function findDeadlines(system: System, taken: Iterable<number>): number[] {
@@ -90,16 +90,27 @@ type Moving = readonly [now: Json | undefined, next: Json | undefined]
 
 function differApartFromTimestamps(resultAt: (now: number) => Json, early: number, late: number): boolean {
   if (isSameJson(resultAt(early), resultAt(late))) return false
-  return differ([resultAt(early), resultAt(early + 1)], [resultAt(late), resultAt(late + 1)])
+  return differ([resultAt(early), resultAt(early + 1)], [resultAt(late), resultAt(late + 1)], late - early)
 }
 
-function differ(early: Moving, late: Moving): boolean {
+function differ(early: Moving, late: Moving, ticks: number): boolean {
   const [a, b] = [early[0], late[0]]
   if (isSameJson(a, b)) return false
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null)
-    return typeof a !== typeof b || isSameJson(...early) || isSameJson(...late)
+    return !isTimestamp(early, late, ticks)
   const [keys, others] = [Object.keys(a), Object.keys(b)]
-  return keys.length !== others.length || keys.some((key) => differ(partOf(early, key), partOf(late, key)))
+  return keys.length !== others.length || keys.some((key) => differ(partOf(early, key), partOf(late, key), ticks))
+}
+
+const ROUNDING_ERROR = 1e-6
+
+/** A timestamp changes at both ticks. If it is a number, it also keeps its rate, and does not run out like a countdown. */
+function isTimestamp(early: Moving, late: Moving, ticks: number): boolean {
+  const [[first, second], [last]] = [early, late]
+  if (typeof first !== typeof last || isSameJson(...early) || isSameJson(...late)) return false
+  if (typeof first !== 'number' || typeof second !== 'number' || typeof last !== 'number') return true
+  const keepsRate = Math.abs(first + ticks * (second - first) - last) <= ROUNDING_ERROR * ticks
+  return keepsRate && !(first >= 0 && last < 0)
 }
 
 const partOf = ([now, next]: Moving, key: string): Moving => [Object(now)[key], Object(next)[key]]

@@ -15,6 +15,7 @@ const WATCHED: ReadonlySet<Job['type']> = new Set([
   'batch',
   'bounded',
   'scopes',
+  'deadlines',
   'guided',
   'lassos',
   'exhaust',

@@ -15,6 +15,7 @@ import { Diagnostics } from '../../kernel/guards/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { ASSERTIONS_HOLD } from '../../properties/internal.js'
 import { withoutExcusedThrow } from '../counterexamples/inherited.js'
+import { hasRunLater } from '../deadlines/index.js'
 import { configName, expected, type Target } from '../loading/targets.js'
 import { type WireTarget, wireTarget } from '../loading/wire-target.js'
 import { reportPhase } from '../platform/activity/index.js'
@@ -151,7 +152,8 @@ export class CheckState implements PhaseContext {
     const sampled = coverage.report && toModel(this.target.protocol).coverage(coverage.report)
     // The few runs before a proof may miss a handler that the search ran.
     const search = this.work.searched?.requested
-    const isNever = (name: string): boolean => !search?.isComplete || search.handlersNever.includes(name)
+    const isNever = (name: string): boolean =>
+      (!search?.isComplete || search.handlersNever.includes(name)) && !hasRunLater(this.work.laterSearches, name)
     const totals = {
       ...{ runs, steps, activity, diagnostics: this.diagnostics.toReport() },
       coverage: sampled && { ...sampled, handlersNever: sampled.handlersNever.filter(isNever) },

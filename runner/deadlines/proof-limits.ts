@@ -46,3 +46,7 @@ export function laterStatesText(searches: readonly LaterSearch[] = []): string[]
     ...(last === complete ? [] : [`some states up to tick ${last!.horizon}`]),
   ]
 }
+
+/** Whether a handler ran in a search past the horizon. */
+export const hasRunLater = (searches: readonly LaterSearch[] | undefined, handler: string): boolean =>
+  searches?.some(({ handlersNever }) => handlersNever?.includes(handler) === false) === true

@@ -6,6 +6,7 @@ import {
   existsSync,
   fsyncSync,
   linkSync,
+  lstatSync,
   mkdirSync,
   openSync,
   readFileSync,
@@ -55,17 +56,24 @@ export function writeBytes(file: string, parts: Iterable<Uint8Array>): void {
   })
 }
 
-/** Writes to a temporary file and renames it over `file`. On failure, `file` is unchanged. */
+/** Whether a rename would replace a pipe, a device or a link, where the user means what it leads to. */
+function isWrittenInPlace(file: string): boolean {
+  const entry = lstatSync(file, { throwIfNoEntry: false })
+  return entry !== undefined && !entry.isFile() && !entry.isDirectory()
+}
+
+/** Writes to a temporary file and renames it over `file`. On failure, `file` is unchanged, unless it is written in place. */
 function writeAtomically(file: string, write: (descriptor: number) => void): void {
   const temporary = `${file}.${process.pid}.tmp`
   let descriptor: number | undefined
   try {
     makeFolder(dirname(resolve(file)))
-    descriptor = openSync(temporary, 'w')
+    const isInPlace = isWrittenInPlace(file)
+    descriptor = openSync(isInPlace ? file : temporary, 'w')
     write(descriptor)
     closeSync(descriptor)
     descriptor = undefined
-    renameOver(temporary, file)
+    if (!isInPlace) renameOver(temporary, file)
   } catch (error) {
     if (descriptor !== undefined) closeSync(descriptor)
     tryRemove(temporary)

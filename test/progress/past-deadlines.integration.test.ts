@@ -107,6 +107,12 @@ describe('a bug beyond the horizon', () => {
   })
 })
 
+test('a field that changes only past the horizon is not called constant', async () => {
+  const { protocol: model } = jobs({ deduplicates: true })
+  const renews = always<ViewOf<typeof model>>('renews', ({ nodes }) => nodes.queue[0]!.until >= 5)
+  expect((await searched(suite(model as never, [renews] as never))).warnings ?? []).toEqual([])
+})
+
 describe('the last line of a proof', () => {
   test('reaches as far as the later searches', async () => {
     expect(await lastLineOf(jobs({ deduplicates: true }))).toMatch(

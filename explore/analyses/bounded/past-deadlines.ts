@@ -18,6 +18,7 @@ import { shrunkTrace } from '../../counterexamples/counterexample.js'
 import { exhaustVerdictOf } from '../../exhaustive/explicit/conclude.js'
 import type { Reductions } from '../../exhaustive/explicit/reduction/index.js'
 import { searchOf } from '../../exhaustive/sound-search.js'
+import { diagnose } from '../../judging/coverage/diagnose.js'
 import { Judge } from '../../judging/judge.js'
 import { DEPTH_DEFAULT } from '../../walks/schedules.js'
 import { seededSource } from '../../walks/seeded-source.js'
@@ -33,6 +34,10 @@ export interface LaterSearch {
   /** Those beyond its own horizon. */
   readonly deadlines: readonly number[]
   readonly unfiredTimers: readonly string[]
+  /** Absent unless the search is complete. */
+  readonly handlersNever?: readonly string[]
+  /** Of its diagnostics. They refute warnings, such as that a field never changed. */
+  readonly facts: readonly string[]
 }
 
 export interface LateViolation {
@@ -133,13 +138,14 @@ class LaterSearcher {
         if (length !== undefined) found.set(property, run.prefix(length))
       }
     }
+    const { facts } = diagnose(system, properties)
     const deadlines = findDeadlines(system, allReactions(system))
     const violations = [...found].map(([property, run]): LateViolation => {
       const origin = { seed: null, run: null, steps: run.length }
       const threw = judge.thrownAt(run, run.length, property)
       return { trace: shrunkTrace(run, property, judge, { origin, modelFile, shouldStop }), threw }
     })
-    return { horizon, states: 0, isComplete: false, proved: [], deadlines, unfiredTimers: [], violations }
+    return { horizon, states: 0, isComplete: false, proved: [], deadlines, unfiredTimers: [], facts, violations }
   }
 
   /** A declaration that messages are obsolete need not hold beyond the horizon. */
@@ -175,6 +181,8 @@ class LaterSearcher {
         ),
         deadlines: report.deadlines ?? [],
         unfiredTimers: report.activity?.unfiredTimers ?? [],
+        ...(isComplete && { handlersNever: report.never.handlersNever }),
+        facts: report.diagnostics?.facts ?? [],
         violations: verdicts
           .filter(({ verdict }) => verdict === 'invalid')
           .map(({ name, reason }) => ({ trace: search.counterexample(name, options), threw: reason })),

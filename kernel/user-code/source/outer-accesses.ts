@@ -6,7 +6,17 @@ import { getOrInsert } from '../../base/lookup.js'
 import { bindingOf, initialValueOf, isAssignee, isReference } from './bindings.js'
 import type { CallChain } from './call-chain.js'
 import { isNativeCollection, MUTATION } from './lint.js'
-import { calleeNameOf, closest, isDiscarded, isFunction, keyName, nodesWithin, type SyntaxNode } from './tree.js'
+import {
+  calleeNameOf,
+  closest,
+  isDiscarded,
+  isFunction,
+  isIteration,
+  keyName,
+  nodesWithin,
+  returnedBy,
+  type SyntaxNode,
+} from './tree.js'
 
 /** A value, or a part of it. A computed key is `undefined`. */
 interface ValuePart {
@@ -26,8 +36,13 @@ export const overlaps = (a: ValuePart, b: ValuePart): boolean =>
 /** What `this` and the parameters of a call stand for. */
 type Frame = ReadonlyMap<SyntaxNode | 'this', readonly ValuePart[]>
 
-/** Recursion may lengthen a path forever. */
+type FrameEntry = readonly [SyntaxNode | 'this', readonly ValuePart[]]
+const NO_FRAME: Frame = new Map()
+
+/** Recursion may lengthen a path, or a chain of aliases and calls, forever. */
 const PATH_MAX = 4
+const DEPTH_MAX = 7
+const ELEMENT_GETTER = /^(get|at|find|first|last)$/
 const VISITS_PER_FUNCTION = 8
 /** The options of a model that describe it, or set it up before its first step. */
 const SETUP_OPTION = /^(init|cluster|workload|configs|addedConfigs|fields|faults|bounds|clock|simpler)$/
@@ -89,7 +104,9 @@ class AccessWalker {
       : isAssignee(node) || parent.operator === 'delete' || isAssignTarget(node)
     if (!isWrite && isCall && this.#hasComputedFallback(parent)) return
     const parts = node.type === 'Identifier' && isAssignee(node) ? variableOf(node) : this.#partsOf(target, frame)
-    for (const part of parts) this.accesses.push({ ...part, isWrite, node })
+    // A method changes what is inside its object, where an assignment replaces it.
+    const inside = isWrite && isCall ? [undefined] : []
+    for (const { root, path } of parts) this.accesses.push({ root, path: [...path, ...inside], isWrite, node })
   }
 
   #functionsOf(node: SyntaxNode): SyntaxNode[] {
@@ -115,30 +132,53 @@ class AccessWalker {
     return fallback !== undefined && this.#functionsOf(fallback).length > 0
   }
 
-  #frameOf(host: SyntaxNode, call: SyntaxNode | undefined, frame: Frame, receiver?: SyntaxNode): Frame {
-    const entries: [SyntaxNode | 'this', readonly ValuePart[]][] = host.params!.map((parameter, i) => [
-      parameter,
-      this.#partsOf(call?.arguments?.[i], frame),
-    ])
-    entries.push(['this', this.#partsOf(receiver, frame)])
+  #frameOf(host: SyntaxNode, call: SyntaxNode | undefined, frame: Frame, receiver?: SyntaxNode, depth = 0): Frame {
+    const bind = (callee: SyntaxNode, site: SyntaxNode | undefined, outer: Frame): FrameEntry[] =>
+      callee.params!.map((parameter, i) => [parameter, this.#partsOf(site?.arguments?.[i], outer, depth + 1)])
+    const self = this.#partsOf(receiver, frame, depth + 1)
+    // The methods of an object that a function has made may use that function's parameters.
+    const captured = self.flatMap(({ root }) =>
+      root.callee === undefined ? [] : this.#functionsOf(root.callee).flatMap((maker) => bind(maker, root, NO_FRAME)),
+    )
+    const entries: FrameEntry[] = [...captured, ...bind(host, call, frame), ['this', self]]
     return new Map(entries.filter(([, parts]) => parts.length > 0))
   }
 
   #partsOf(node: SyntaxNode | undefined, frame: Frame, depth = 0): readonly ValuePart[] {
     // The variable of a loop has `null` as its first value.
-    if (!node || depth > 2 * PATH_MAX) return []
+    if (!node || depth > DEPTH_MAX) return []
+    const partsOf = (other: unknown): readonly ValuePart[] => this.#partsOf(other as SyntaxNode, frame, depth + 1)
     const within = (owner: SyntaxNode | undefined, key: string | undefined): ValuePart[] =>
-      this.#partsOf(owner, frame, depth + 1).map(({ root, path }) => ({
-        root,
-        path: [...path, key].slice(0, PATH_MAX),
-      }))
-    if (node.type === 'ThisExpression') return frame.get('this') ?? []
-    if (node.type === 'MemberExpression') {
-      const isNamespace = this.chain.definitionsOf(node.object!)[0]?.type === 'Program'
-      return isNamespace ? this.#rootsOf(node) : within(node.object, keyName(node))
+      partsOf(owner).flatMap(({ root, path }) => [
+        { root, path: [...path, key].slice(0, PATH_MAX) },
+        ...(path.length === 0 ? this.#givenTo(root, key) : []).flatMap((each) =>
+          this.#partsOf(each, NO_FRAME, depth + 1),
+        ),
+      ])
+    switch (node.type) {
+      case 'ThisExpression':
+        return frame.get('this') ?? []
+      case 'MemberExpression': {
+        const isNamespace = this.chain.definitionsOf(node.object!)[0]?.type === 'Program'
+        return isNamespace ? this.#rootsOf(node) : within(node.object, keyName(node))
+      }
+      case 'LogicalExpression':
+      case 'AssignmentExpression':
+        return [node.left, node.right].flatMap(partsOf)
+      case 'ConditionalExpression':
+        return [node.consequent, node.alternate].flatMap(partsOf)
+      case 'ObjectPattern':
+        return frame.get(node) ?? partsOf(node.parent.init)
+      case 'CallExpression': {
+        const { object } = node.callee!
+        const callees = this.#functionsOf(node.callee!)
+        if (callees.length === 0) return ELEMENT_GETTER.test(calleeNameOf(node)) ? within(object, undefined) : []
+        return callees.flatMap((callee) => {
+          const inner = this.#frameOf(callee, node, frame, object, depth + 1)
+          return returnedBy(callee).flatMap((result) => this.#partsOf(result, inner, depth + 2))
+        })
+      }
     }
-    if (node.callee?.object !== undefined && calleeNameOf(node) === 'get') return within(node.callee.object, undefined)
-    if (node.type === 'ObjectPattern') return frame.get(node) ?? this.#partsOf(node.parent.init, frame, depth + 1)
     const binding = bindingOf(node)
     if (binding === undefined) return []
     const { role, parent } = binding
@@ -146,9 +186,28 @@ class AccessWalker {
       const parts = within(parent.parent, keyName(parent))
       return parts.length > 0 ? parts : this.#rootsOf(node)
     }
-    const aliased = role === 'VariableDeclarator.id' ? this.#partsOf(parent.init, frame, depth + 1) : []
-    const values = aliased.length > 0 ? aliased : (frame.get(binding) ?? this.#rootsOf(node))
-    return role === 'VariableDeclarator.id' ? [{ root: binding, path: [] }, ...values] : values
+    const elements = within(collectionOf(binding), undefined)
+    if (role !== 'VariableDeclarator.id') return frame.get(binding) ?? [...elements, ...this.#rootsOf(node)]
+    return [{ root: binding, path: [] }, ...elements, ...partsOf(parent.init), ...this.#rootsOf(node)]
+  }
+
+  /** The expressions that a member was made from, in a literal or by a constructor that keeps its argument. */
+  #givenTo(root: SyntaxNode, key: string | undefined): SyntaxNode[] {
+    if (root.type === 'ArrayExpression') return root.childNodes
+    if (root.type === 'ObjectExpression')
+      return root.childNodes.flatMap((each) =>
+        key === undefined || keyName(each) === key ? each.childNodes.slice(-1) : [],
+      )
+    if (root.type !== 'NewExpression' || key === undefined) return []
+    const nodes = this.chain.definitionsOf(root.callee!).flatMap((each) => nodesWithin(each))
+    const { params = [] } = (nodes.find(({ kind }) => kind === 'constructor')?.value ?? {}) as Partial<SyntaxNode>
+    const isKept = (parameter: SyntaxNode): boolean =>
+      (parameter.parameter as SyntaxNode | undefined)?.name === key ||
+      nodes.some(
+        ({ left, right }) =>
+          left?.object?.type === 'ThisExpression' && keyName(left) === key && bindingOf(right) === parameter,
+      )
+    return params.flatMap((parameter, i) => (isKept(parameter) && root.arguments![i]) || [])
   }
 
   #rootsOf(node: SyntaxNode): ValuePart[] {
@@ -161,6 +220,18 @@ function variableOf(use: SyntaxNode): ValuePart[] {
   const binding = bindingOf(use)
   const first = initialValueOf(binding)
   return [binding, first].flatMap((root) => (root === undefined ? [] : { root, path: [] }))
+}
+
+/** The collection whose elements a variable takes in turn, in a `for…of` loop or as the parameter of a callback. */
+function collectionOf(binding: SyntaxNode): SyntaxNode | undefined {
+  const { parent: host } = binding
+  const isCallback = host.params?.[0] === binding && isIteration(host.parent)
+  const looped = isCallback
+    ? host.parent.callee!.object
+    : host.parent.role === 'ForOfStatement.left'
+      ? host.parent.parent.right
+      : undefined
+  return calleeNameOf(looped) === 'values' ? (looped!.arguments![0] ?? looped!.callee!.object) : looped
 }
 
 /** A name with all the members that are read of it, such as `table.rows.push`. */

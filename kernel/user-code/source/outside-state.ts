@@ -11,25 +11,24 @@ export interface OutsideWrite {
   readonly location: SourceLocation
 }
 
-const reads = new WeakMap<CallSite, Map<string, readonly OuterAccess[]>>()
+const accesses = new WeakMap<CallSite, Map<string, readonly OuterAccess[]>>()
 const writes = new WeakMap<CallSite, readonly (OuterAccess & OutsideWrite)[]>()
 
 /** `site` declares the property, and `model` the protocol or machine and its roles. */
 export function findOutsideWrite(name: string, site: CallSite, model: readonly CallSite[]): OutsideWrite | undefined {
-  const byName = getOrInsert(reads, site, () => new Map<string, readonly OuterAccess[]>())
-  const read = getOrInsert(byName, name, () => readsOf(new CallChain(site, name, true)))
-  if (read.length === 0) return undefined
+  const byName = getOrInsert(accesses, site, () => new Map<string, readonly OuterAccess[]>())
+  const own = getOrInsert(byName, name, () => accessesOf(new CallChain(site, name, true)))
+  if (own.every(({ isWrite }) => isWrite)) return undefined
+  const isRead = (write: OuterAccess): boolean => own.some((each) => !each.isWrite && overlaps(each, write))
+  // What the property writes too is a counter or a cache, or else a mistake that direct runs find. Creating a table fills none.
+  const isShared = (write: OuterAccess): boolean =>
+    own.some((each) => each.isWrite && overlaps(each, write) && each.path.length >= write.path.length)
   return model
     .flatMap((part) => getOrInsert(writes, part, () => writesOf(new CallChain(part, '', true))))
-    .find((write) => read.some((each) => overlaps(each, write)))
+    .find((write) => isRead(write) && !isShared(write))
 }
 
-/** What the property writes too is a counter or a cache, or else a mistake that direct runs find. */
-function readsOf(chain: CallChain): OuterAccess[] {
-  const all = findOuterAccesses(chain, predicatesOf(chain))
-  const isOwn = (read: OuterAccess): boolean => all.some((each) => each.isWrite && overlaps(each, read))
-  return all.filter((each) => !each.isWrite && !isOwn(each))
-}
+const accessesOf = (chain: CallChain): OuterAccess[] => findOuterAccesses(chain, predicatesOf(chain))
 
 function writesOf(chain: CallChain): (OuterAccess & OutsideWrite)[] {
   return findOuterAccesses(chain, chain.call?.arguments ?? [])

@@ -21,7 +21,14 @@ import { unexercisedLines } from './unexercised.js'
 interface OutcomeWithDiagnostics
   extends Pick<
     TargetOutcome,
-    'target' | 'properties' | 'searched' | 'activity' | 'unexercised' | 'unconfirmedLiveness' | 'direct'
+    | 'target'
+    | 'properties'
+    | 'searched'
+    | 'activity'
+    | 'unexercised'
+    | 'unconfirmedLiveness'
+    | 'direct'
+    | 'laterSearches'
   > {
   readonly diagnostics?: DiagnosticReport
   readonly report?: { readonly diagnostics?: DiagnosticReport } | undefined
@@ -38,6 +45,9 @@ function collectWarnings(outcomes: readonly OutcomeWithDiagnostics[]): ModelWarn
     const facts = own.flatMap(violated).map((name) => `violated ${name}`)
     return resolveWarnings([
       { suspicions: [], facts },
+      ...own.flatMap(({ laterSearches = [] }) =>
+        laterSearches.map((later) => ({ suspicions: [], facts: later.facts })),
+      ),
       ...own.map(({ searched }) => searched?.requested.diagnostics),
       ...own.map(({ diagnostics, report }) => diagnostics ?? report?.diagnostics),
     ])
