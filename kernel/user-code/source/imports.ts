@@ -56,3 +56,20 @@ function exportedBy(statement: SyntaxNode, name: string): SyntaxNode | undefined
   const specifier = specifiers.find(({ exported }) => (exported as SyntaxNode).name === name)
   return (specifier?.local as SyntaxNode | undefined) ?? declared.find((each) => each?.id?.name === name)?.id
 }
+
+const RELATIVE_IMPORT = /(?:from|import)\s*['"](\.[^'"]*)['"]/g
+
+/** Whether the text of a file, or of one that it imports by a relative path, matches. This parses nothing. */
+export function matchesWithImports(root: string, pattern: RegExp): boolean {
+  const files = new Set([root])
+  for (const file of files) {
+    const text = readSourceText(file) ?? ''
+    if (pattern.test(text)) return true
+    for (const [, specifier] of text.matchAll(RELATIVE_IMPORT)) {
+      const path = resolvePath(file, specifier!)
+      const found = isToolSource(path) ? undefined : findModuleFile(path)
+      if (found !== undefined) files.add(found)
+    }
+  }
+  return false
+}

@@ -16,16 +16,16 @@ const writes = new WeakMap<CallSite, readonly (OuterAccess & OutsideWrite)[]>()
 
 /** `site` declares the property, and `model` the protocol or machine and its roles. */
 export function findOutsideWrite(name: string, site: CallSite, model: readonly CallSite[]): OutsideWrite | undefined {
+  const written = model.flatMap((part) => getOrInsert(writes, part, () => writesOf(new CallChain(part, '', true))))
+  // Most models write nothing, which saves reading their properties.
+  if (written.length === 0) return undefined
   const byName = getOrInsert(accesses, site, () => new Map<string, readonly OuterAccess[]>())
   const own = getOrInsert(byName, name, () => accessesOf(new CallChain(site, name, true)))
-  if (own.every(({ isWrite }) => isWrite)) return undefined
   const isRead = (write: OuterAccess): boolean => own.some((each) => !each.isWrite && overlaps(each, write))
   // What the property writes too is a counter or a cache, or else a mistake that direct runs find. Creating a table fills none.
   const isShared = (write: OuterAccess): boolean =>
     own.some((each) => each.isWrite && overlaps(each, write) && each.path.length >= write.path.length)
-  return model
-    .flatMap((part) => getOrInsert(writes, part, () => writesOf(new CallChain(part, '', true))))
-    .find((write) => isRead(write) && !isShared(write))
+  return written.find((write) => isRead(write) && !isShared(write))
 }
 
 const accessesOf = (chain: CallChain): OuterAccess[] => findOuterAccesses(chain, predicatesOf(chain))

@@ -4,6 +4,8 @@ import { getOrInsert } from '../../base/lookup.js'
 import { bindingOf, initialValueOf, isAssignee, isReference, scopeDeclaredBy } from './bindings.js'
 import { CallChain, type CallSite } from './call-chain.js'
 import { declarationOf } from './declaration.js'
+import { loadSource, type SourceFile } from './file.js'
+import { matchesWithImports } from './imports.js'
 import { isChanged, isNativeCollection } from './lint.js'
 import {
   calleeNameOf,
@@ -89,8 +91,14 @@ export function findConstantTests(
 /** Following imports is too slow to repeat for every configuration. */
 const usedPromises = new WeakMap<Named, LocatedSlip[]>()
 
+const mentions = new WeakMap<SourceFile, boolean>()
+
+const mentionsPromises = ({ file }: SourceLocation): boolean =>
+  getOrInsert(mentions, loadSource(file), () => matchesWithImports(file, /\b(async|Promise)\b|\.then\b/))
+
 /** A predicate cannot wait for a promise, so any use of one is a slip. Starting something and dropping its promise is none. */
 function findUsedPromises(property: Named, site: CallSite | undefined): LocatedSlip[] {
+  if (![site?.location ?? [], site?.callers ?? []].flat().some(mentionsPromises)) return []
   const { chain, nodes } = codeOf(property, site, true)
   const isAsync = (node: SyntaxNode): boolean =>
     chain.definitionsOf(node).some((value) => [value, ...(value.arguments ?? [])].some((each) => each.async === true))
