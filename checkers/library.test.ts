@@ -109,6 +109,11 @@ describe('initial values', () => {
     expect(checkHistory(appends, 'serializable', { initial: [] }).verdict).toBe('valid')
   })
 
+  test('may be lists in registers', () => {
+    const writes = [...txn(0, ['r', 'x', [1]], ['w', 'x', [1, 2]]), ...txn(0, ['r', 'x', [1, 2]])]
+    expect(checkHistory(writes, 'serializable', { initial: { x: [1] } }).verdict).toBe('valid')
+  })
+
   test('are suggested if they remove the violation', () => {
     const hint = '0 was read, before any write (if it was there from the start, judge with { initial: {"x":0,"y":5} })'
     const result = checkHistory(history, 'serializable')

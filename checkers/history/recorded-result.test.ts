@@ -115,7 +115,7 @@ test('keeps the answers of other operations, and the values that a transaction c
   ])
 })
 
-test.each([null, { rowCount: 0 }, Object.assign(new ResultSetHeader(), { affectedRows: 0 })])(
+test.each<[unknown]>([[null], [{ rowCount: 0 }], [[0]], [Object.assign(new ResultSetHeader(), { affectedRows: 0 })]])(
   'a cas that answers %j is not blamed for a swap that it may not have made',
   async (answer) => {
     expect(await verdictOf(casRegister(), [{ f: 'cas', value: [1, 2] }, answer], [{ f: 'read' }, null])).toBe('valid')
@@ -135,4 +135,14 @@ test('a read may answer with a Set, and a cas with a bigint', async () => {
     'valid',
   )
   expect(await verdictOf(casRegister(), [{ f: 'cas', value: [null, 2] }, 0n])).toBe('invalid')
+})
+
+test('contains may answer with a count, and a read with a bigint', async () => {
+  const [add, contains] = [
+    { f: 'add', value: 1 },
+    { f: 'contains', value: 1 },
+  ]
+  expect(await verdictOf(specifications.set(), [contains, 0], [add, true], [contains, 1])).toBe('valid')
+  expect(await verdictOf(specifications.counter(), [add, undefined], [{ f: 'read' }, 1n])).toBe('valid')
+  expect(await verdictOf(specifications.counter(), [add, undefined], [{ f: 'read' }, 0n])).toBe('invalid')
 })

@@ -11,15 +11,19 @@ const DEPTH_MAX = 32
 
 /** Returns the answer, for the specification to interpret. If it is only a receipt, the result repeats the argument. */
 export function defaultResult(f: string, argument: Value | undefined, answer: unknown): Value {
-  if (argument === undefined || isReadName(f) || f === 'contains') return withoutCollection(answer) ?? null
+  // Redis, for one, answers a test of membership with a count.
+  if (f === 'contains' && (answer === 0 || answer === 1)) return answer === 1
+  if (argument === undefined || isReadName(f) || f === 'contains') return asJsonData(answer) ?? null
   const data = answer === 0n || answer === 1n ? Number(answer) : answer
   if (!isPlainData(data, []) || findInexactValue(data) !== undefined) return argument
   return isReceipt(f, argument, data) ? argument : data
 }
 
-/** JSON would write a `Set` or a `Map` as `{}`. */
-const withoutCollection = (answer: unknown): Value | undefined =>
-  answer instanceof Set ? [...answer] : answer instanceof Map ? Object.fromEntries(answer) : (answer as Value)
+/** JSON would write a `Set` or a `Map` as `{}`, and refuses a `bigint`. A large one becomes text, as the readers keep it. */
+function asJsonData(answer: unknown): Value | undefined {
+  if (typeof answer === 'bigint') return Number.isSafeInteger(Number(answer)) ? Number(answer) : String(answer)
+  return answer instanceof Set ? [...answer] : answer instanceof Map ? Object.fromEntries(answer) : (answer as Value)
+}
 
 /** Whether an answer may mean that a conditional operation had no effect, in a form that no checker would understand. */
 export function mayBeUnreadRefusal(f: string, argument: Value | undefined, answer: unknown): boolean {

@@ -147,7 +147,7 @@ function transactionsOfOperations(
   const appends =
     hasAccess(({ type }) => type === 'append') ||
     (hasAccess(({ type, value }) => type === 'read' && Array.isArray(value)) &&
-      !hasAccess(({ type, statement }) => type === 'predicate-read' || statement !== undefined))
+      !hasAccess(({ type }) => type === 'predicate-read' || type === 'write'))
   return {
     kind: 'transactions',
     format: 'events',

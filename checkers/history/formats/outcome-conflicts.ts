@@ -98,8 +98,9 @@ export function reportsFailure(value: Value): boolean {
 const CHANGE_FIELD =
   /^(rowcount|rowsaffected|affectedrows|changes|count|modifiedcount|matchedcount|numupdatedrows|swapped)$/
 
-/** Whether a driver's answer says that no row changed. It may be an instance of a class. */
+/** Whether a driver's answer says that no row changed. It may be an instance of a class, or a list of just the count. */
 export const countsNoChange = (answer: object): boolean =>
+  (Array.isArray(answer) && answer.length === 1 && answer[0] === 0) ||
   Object.entries(answer).some(([name, value]) => CHANGE_FIELD.test(plainName(name)) && [0, 0n, false].includes(value))
 
 /** Like `reportsFailure`, except that a status counts only if it is known to mean a failure, as 409 does and `queued` does not. */
