@@ -28,6 +28,15 @@ interface CheckScope {
 /** `check` is not called if no verdict would be reliable. Its result is returned as it is, if nothing is in doubt. */
 export function applyDoubts<E extends Evidence, Result extends CheckResult<E> | undefined = CheckResult<E>>(
   checked: CheckedHistory,
+  scope: CheckScope,
+  check: () => Result,
+): Result | CheckResult<E> {
+  // The bundler drops the unused branch of a condition, but not the code after an early return.
+  return typeof FAULTLINE_PAGE === 'undefined' ? checkWithDoubts<E, Result>(checked, scope, check) : check()
+}
+
+function checkWithDoubts<E extends Evidence, Result extends CheckResult<E> | undefined>(
+  checked: CheckedHistory,
   { name, specification }: CheckScope,
   check: () => Result,
 ): Result | CheckResult<E> {
