@@ -20,6 +20,7 @@ import { dirname, resolve } from 'node:path'
 import { decodeFile } from '../../checkers/history/bytes/index.js'
 import { HistoryError } from '../../checkers/history/index.js'
 import { UsageError } from './errors.js'
+import { isRegularFile, realPathOrSelf } from './file-status.js'
 
 /** Reads UTF-8 or UTF-16 text. Throws `UsageError` if the file is unreadable or has another encoding. */
 export function readText(file: string): string {
@@ -56,24 +57,28 @@ export function writeBytes(file: string, parts: Iterable<Uint8Array>): void {
   })
 }
 
-/** Whether a rename would replace a pipe, a device or a link, where the user means what it leads to. */
-function isWrittenInPlace(file: string): boolean {
+/** Returns the path to rename a new file to, which for a link is its target. A pipe or a device has none. */
+function replacedPath(file: string): string | undefined {
   const entry = lstatSync(file, { throwIfNoEntry: false })
-  return entry !== undefined && !entry.isFile() && !entry.isDirectory()
+  if (entry === undefined || entry.isFile() || entry.isDirectory()) return file
+  // A link such as /dev/stdout stands for an open descriptor, which a rename would leave on the old file.
+  const isLinkToFile = !/^\/(dev|proc)\//.test(resolve(file)) && isRegularFile(file)
+  return isLinkToFile ? realPathOrSelf(file) : undefined
 }
 
-/** Writes to a temporary file and renames it over `file`. On failure, `file` is unchanged, unless it is written in place. */
+/** Writes to a temporary file and renames it over `file`. On failure, `file` is unchanged, unless it is a pipe or a device. */
 function writeAtomically(file: string, write: (descriptor: number) => void): void {
-  const temporary = `${file}.${process.pid}.tmp`
+  let temporary = `${file}.${process.pid}.tmp`
   let descriptor: number | undefined
   try {
     makeFolder(dirname(resolve(file)))
-    const isInPlace = isWrittenInPlace(file)
-    descriptor = openSync(isInPlace ? file : temporary, 'w')
+    const replaced = replacedPath(file)
+    if (replaced !== undefined) temporary = `${replaced}.${process.pid}.tmp`
+    descriptor = openSync(replaced === undefined ? file : temporary, 'w')
     write(descriptor)
     closeSync(descriptor)
     descriptor = undefined
-    if (!isInPlace) renameOver(temporary, file)
+    if (replaced !== undefined) renameOver(temporary, replaced)
   } catch (error) {
     if (descriptor !== undefined) closeSync(descriptor)
     tryRemove(temporary)

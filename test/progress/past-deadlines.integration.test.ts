@@ -109,7 +109,7 @@ describe('a bug beyond the horizon', () => {
 
 test('a field that changes only past the horizon is not called constant', async () => {
   const { protocol: model } = jobs({ deduplicates: true })
-  const renews = always<ViewOf<typeof model>>('renews', ({ nodes }) => nodes.queue[0]!.until >= 5)
+  const renews = always<{ nodes: { queue: { until: number }[] } }>('renews', ({ nodes }) => nodes.queue[0]!.until >= 5)
   expect((await searched(suite(model as never, [renews] as never))).warnings ?? []).toEqual([])
 })
 

@@ -53,7 +53,7 @@ export const isNaivelyJudged = (property: AnyProperty): boolean =>
   isInvariant(property) || isQuiescenceProperty(property) || isHistoryProperty(property)
 
 export function recordRun({ system, states, reactions, last }: Run, judge: Judge): RecordedRun {
-  const { cluster, locals, at } = system
+  const { cluster, locals } = system
   const recordReaction = (id: number, index: number): RecordedReaction => {
     const { before, alternative } = system.reactions.reaction(id)
     const node = locals.nodeOf(before)
