@@ -3,6 +3,7 @@ import { isHistoryProperty, isQuiescenceProperty } from '../../../kernel/base/pr
 import type { AnyView, Run, State, System } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { LivenessProperty } from '../../../properties/internal.js'
+import { samplePositions } from '../../judging/changed-answers.js'
 import { concretiseLasso, withoutTimeoutBound } from '../../liveness/graph/index.js'
 import type { PendingFrontier } from '../../liveness/graph/liveness.js'
 import type { CandidateList, ProgressChecker } from '../../liveness/progress/index.js'
@@ -47,6 +48,10 @@ export function checkProgress(model: SearchedProtocol, { set, limit, statesMax, 
   }
   const open = model.properties.filter((each) => isQuiescenceProperty(each) && !violated.includes(each.name))
   progress.checkFinally(open, space, poll)
+  if (space.isComplete) {
+    const held = model.properties.filter((each) => !violated.includes(each.name))
+    progress.checkChangedAnswers(held, () => samplePositions(set.size).map((index) => [...set.read(index)]))
+  }
   // From the last state to the first, since most probes then end at a successor that is already settled.
   const someState = (test: (state: State) => boolean): boolean => {
     const stride = space.isComplete ? 1 : Math.ceil(set.size / SAMPLED_STATES)

@@ -31,7 +31,7 @@ import { exceededBudget } from './budget.js'
 import { StoreFull } from './diagram/index.js'
 import { type DecidingState, SymbolicMonitor } from './monitor.js'
 import { PathFinder } from './path-finder.js'
-import { listStates, someStateOf } from './progress.js'
+import { listStates, sampleStates, someStateOf } from './progress.js'
 import { NOT_MEASURED, type SymbolicOptions, UNSUPPORTED_LIVENESS } from './report.js'
 import { SymbolicSpace } from './space.js'
 import { SymbolicStepMonitor } from './step-monitor.js'
@@ -246,6 +246,8 @@ export class SymbolicChecker implements SearchAttempt {
     }
     const open = this.properties.filter((each) => isQuiescenceProperty(each) && !this.#witnesses.has(each.name))
     this.#progress.checkFinally(open, searched, space.options.poll)
+    const held = this.properties.filter((each) => !this.#witnesses.has(each.name))
+    this.#progress.checkChangedAnswers(held, () => sampleStates(space))
     for (const property of this.properties.filter(isHistoryProperty)) {
       if (!this.#monitor.awaitingAnswers.has(property) || this.#witnesses.has(property.name)) continue
       const awaiting = space.contexts.all.filter(({ state }) =>

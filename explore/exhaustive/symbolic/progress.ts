@@ -1,5 +1,6 @@
 /** Presents the states of a complete symbolic search to the progress check, which takes them one by one. */
 import type { Run, State } from '../../../kernel/index.js'
+import { samplePositions } from '../../judging/changed-answers.js'
 import type { CandidateList } from '../../liveness/progress/index.js'
 import type { StateContext } from './contexts.js'
 import type { WordSet } from './diagram/index.js'
@@ -38,4 +39,13 @@ export function someStateOf(
   const { sets } = space
   if (contexts.reduce((sum, { words }) => sum + sets.count(words), 0) > TESTED_STATES_MAX) return undefined
   return contexts.some((context) => sets.someWord(context.words, (word) => test(space.stateOf(context, word))))
+}
+
+/** One state from each of a few contexts. */
+export function sampleStates(space: SymbolicSpace): State[] {
+  const contexts = space.contexts.all.filter(({ words }) => space.sets.count(words) > 0)
+  return samplePositions(contexts.length).map((position) => {
+    const context = contexts[position]!
+    return space.stateOf(context, space.sets.firstWord(context.words))
+  })
 }

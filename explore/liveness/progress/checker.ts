@@ -10,6 +10,7 @@ import type { Trace } from '../../../traces/index.js'
 import type { Judge } from '../../judging/judge.js'
 import type { ShortestOptions } from '../../judging/results.js'
 import type { NodeRenaming } from '../../state-space/node-renaming.js'
+import { CHANGED_ANSWER, findChangedAnswers } from '../../judging/changed-answers.js'
 import { DEPTH_DEFAULT } from '../../walks/schedules.js'
 import { walk } from '../../walks/walk.js'
 import type { LassoRun } from '../graph/concretise.js'
@@ -76,7 +77,7 @@ export class ProgressChecker {
   readonly #lassos = new Map<string, { readonly lasso: LassoRun; readonly property: LivenessProperty<AnyView> }>()
   readonly #stalls = new Map<string, FoundStall & { readonly property: AnyProperty }>()
   readonly #probedStates = new Map<string, number>()
-  readonly #unanswered = new Map<string, string>()
+  readonly #undecided = new Map<string, string>()
   /** The ends of random runs, which all liveness properties share. */
   #deeper: readonly StallCandidate[] | undefined
   #cycleTables: CycleTables | undefined
@@ -115,11 +116,16 @@ export class ProgressChecker {
     const isFound = someState((state) => {
       if (count++ % PROBES_PER_POLL === 0) poll()
       const reason = probe.undecidedReason(state)
-      if (reason !== undefined) this.#unanswered.set(name, reason)
+      if (reason !== undefined) this.#undecided.set(name, reason)
       return reason !== undefined
     })
     if (isFound === undefined)
-      this.#unanswered.set(name, 'too many states await the answer to a transaction, to check that it always comes')
+      this.#undecided.set(name, 'too many states await the answer to a transaction, to check that it always comes')
+  }
+
+  /** Call it after a complete search, with the properties that have held, and a sample of the states. */
+  checkChangedAnswers(properties: readonly AnyProperty[], states: () => readonly State[]): void {
+    for (const { name } of findChangedAnswers(this.judge, properties, states)) this.#undecided.set(name, CHANGED_ANSWER)
   }
 
   /**
@@ -172,7 +178,7 @@ export class ProgressChecker {
     const stall = this.#stalls.get(property)
     if (stall?.isProved) return { length: stall.run.length }
     if (stall !== undefined) return { isStalled: true, ...(stall.error !== undefined && { probeError: stall.error }) }
-    const undecided = this.#unanswered.get(property)
+    const undecided = this.#undecided.get(property)
     if (undecided !== undefined) return { undecided }
     const probedStates = this.#probedStates.get(property)
     return probedStates === undefined ? {} : { probedStates }

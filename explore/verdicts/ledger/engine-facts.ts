@@ -1,6 +1,7 @@
 /** Translates the results of the engines into facts. */
 import {
   isHistoryProperty,
+  isInvariant,
   isQuiescenceProperty,
   isReachability,
   PROPERTY_KINDS,
@@ -29,14 +30,15 @@ function witnessOf({ name, kind }: AnyProperty, source: RunSource, origin: RunOr
 
 /**
  * The states in which the property could not be judged. `reason` is that of the engine's own finding. It is about a state only for
- * histories and `finally`: for other kinds, an engine means that it cannot judge them at all.
+ * invariants, histories and `finally`: for other kinds, an engine means that it cannot judge them at all.
  */
 export function undecidedFacts(
   property: AnyProperty,
   reason: string | undefined,
   { diagnostics, activity }: { diagnostics?: DiagnosticReport | undefined; activity?: Activity | undefined } = {},
 ): UndecidedFact[] {
-  const isOfState = reason !== undefined && (isHistoryProperty(property) || isQuiescenceProperty(property))
+  const isOfState =
+    reason !== undefined && (isInvariant(property) || isHistoryProperty(property) || isQuiescenceProperty(property))
   const [wait, withheld] = [undecidedWaitOf(property, diagnostics), withheldVerdictOf(property, activity)]
   const gaps: Gap[] = [
     ...(isOfState ? [unknownVerdict('undecided', reason)] : []),
