@@ -5,7 +5,7 @@
  * Left out: deadlines of properties and of programs, and those of steps that are possible only after the horizon.
  */
 import { catchModelError } from '../base/catch-model-error.js'
-import { canonicalText, type Json, toJson } from '../base/json.js'
+import { type Json, toJson } from '../base/json.js'
 import { getOrInsert } from '../base/lookup.js'
 import { findLaterTick } from './deadlines.js'
 import { lookAheadAt } from './look-ahead.js'
@@ -115,5 +115,11 @@ function isTimestamp(early: Moving, late: Moving, ticks: number): boolean {
 
 const partOf = ([now, next]: Moving, key: string): Moving => [Object(now)[key], Object(next)[key]]
 
-const isSameJson = (a: Json | undefined, b: Json | undefined): boolean =>
-  a === b || (a !== undefined && b !== undefined && canonicalText(a) === canonicalText(b))
+/** It compares by structure, because `differ` asks again at every depth, where texts would cost quadratic time. */
+function isSameJson(a: Json | undefined, b: Json | undefined): boolean {
+  if (a === b) return true
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
+  const keys = Object.keys(a)
+  if (Array.isArray(a) !== Array.isArray(b) || keys.length !== Object.keys(b).length) return false
+  return keys.every((key) => isSameJson(Object(a)[key], Object(b)[key]))
+}

@@ -4,6 +4,7 @@ import type { PropertyVerdict } from '../../explore/index.js'
 import { isSafety } from '../../kernel/base/property-kinds/index.js'
 import { isShipped } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
+import { isUntouchedCopy } from '../loading/copies.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
 import { expected, type Target } from '../loading/targets.js'
 import { loadWireTarget, type WireTarget, wireTarget } from '../loading/wire-target.js'
@@ -66,6 +67,8 @@ export async function runPastDeadlines(
     verdicts.some((each) => each.name === name && each.verdict === 'valid')
   const properties = target.properties.filter((each) => hasPassed(each) && isJudgedPastHorizon(target, each))
   if (properties.length === 0 || deadlines?.length === 0 || stop.reason() !== undefined) return undefined
+  // It is the shipped protocol under another name.
+  if (isUntouchedCopy(target.suite, target.reference.file)) return undefined
   const wanted = Math.max(STATES.min, deadlines === undefined ? 0 : STATES.perProvedState * states)
   const request = {
     deadlines,
