@@ -20,7 +20,7 @@ export default defineConfig({
   },
   test: {
     include: ['**/*.test.ts'],
-    exclude: ['**/node_modules/**', '**/dist/**', 'dist-*/**'],
+    exclude: ['**/node_modules/**', '**/dist/**', 'dist-*/**', 'cli/init/template/**'],
     tags: [
       { name: 'long', description: 'run by `.ci/run --full`, and not by every landing' },
       { name: 'proof', description: 'a search of many millions of states, run by `npm run test:proofs`' },
