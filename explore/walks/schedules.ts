@@ -1,6 +1,7 @@
 /** A fast-check Arbitrary of runs. Every event of a generated or shrunk run is enabled. */
 
-import fc from 'fast-check'
+// Unlike the default export, a namespace lets a bundler drop what is unused.
+import * as fc from 'fast-check'
 import { checkOptionNames, knownName } from '../../kernel/base/index.js'
 import { type AnyProtocol, type Run, System, type SystemOptions } from '../../kernel/index.js'
 import { type ShrinkProgress, shorterRuns } from '../../traces/shrink/index.js'

@@ -1,6 +1,7 @@
 /** Searches for a schedule on which two protocols diverge, by replaying random runs of each on the other. */
 
-import fc from 'fast-check'
+// Unlike the default export, a namespace lets a bundler drop what is unused.
+import * as fc from 'fast-check'
 import { withDefaultSettings } from '../../../kernel/base/index.js'
 import { type AnyProtocol, KernelBug, type Run, System, type SystemOptions } from '../../../kernel/index.js'
 import {

@@ -1,6 +1,7 @@
 /** Executes batches of random runs of one protocol in one configuration. */
 
-import fc from 'fast-check'
+// Unlike the default export, a namespace lets a bundler drop what is unused.
+import * as fc from 'fast-check'
 import type { CheckResult } from '../../../checkers/index.js'
 import { withDefaultSettings } from '../../../kernel/base/index.js'
 import {
