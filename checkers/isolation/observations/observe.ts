@@ -17,7 +17,7 @@ export function observe(
   const expansion = isExpanded ? expandPredicateReads(recorded) : { history: recorded, isTruncated: false }
   const history = withDistinctPlaceholders(expansion.history)
   const uncertain = UncertainReads.of(history)
-  const seen = allowForAbortedValues(observeItems(uncertain?.withoutReads() ?? history))
+  const seen = allowForAbortedValues(observeItems(uncertain?.withoutReads() ?? history), recorded)
   if (!isExpanded && uncertain === undefined) return seen
   // A query that no version of any row matches has left no read: it could only have returned nothing.
   const hasResult = ({ type, value, isOmitted }: Access) => type === 'read' && (value !== undefined || isOmitted)
@@ -35,16 +35,16 @@ export function observe(
 }
 
 /** A value that nobody is known to have written may be that of an aborted placeholder, which read uncommitted allows. */
-function allowForAbortedValues(seen: Observations): Observations {
+function allowForAbortedValues(seen: Observations, recorded: TransactionHistory): Observations {
   if (!seen.flawCounts.has('unwritten-read')) return seen
   const keys = new Set<string>()
   for (const { status, accesses } of seen.history.transactions)
     for (const access of status === 'aborted' ? accesses : [])
       if (isPlaceholder(access) || isUnrecorded(access.value)) keys.add(valueKey(access.key))
-  // An invocation without steps may have written any key.
+  // An invocation without steps may have written any key. The history of `seen` also lacks the queries that got no answer.
   const hasAnyKey =
-    seen.history.realTime &&
-    seen.history.transactions.some(({ status, accesses }) => status === 'aborted' && accesses.length === 0)
+    recorded.realTime &&
+    recorded.transactions.some(({ status, accesses }) => status === 'aborted' && accesses.length === 0)
   const mayBeDirty = ({ name, key }: Flaw): boolean =>
     name === 'unwritten-read' && (hasAnyKey || keys.has(valueKey(key)))
   if (!seen.flaws.some(mayBeDirty)) return seen
