@@ -1,7 +1,7 @@
 /** `check` works in rounds: where the effort goes, and what is kept when it stops early. */
 import { expect, test } from 'vitest'
-import { splitCases } from '../../long-cases.js'
 import type { TargetOutput } from '../../../runner/check/result.js'
+import { splitCases } from '../../long-cases.js'
 import { wordsOf } from '../printed-command.js'
 import { faultline, LONG, model, quickly } from '../run.js'
 import { observe, projectWith, runShards } from '../sharded.js'

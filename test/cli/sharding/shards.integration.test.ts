@@ -2,8 +2,8 @@
 import { cpSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { oneIn, splitCases } from '../../long-cases.js'
 import type { CheckOutput, ShardOutput } from '../../../api/index.js'
+import { oneIn, splitCases } from '../../long-cases.js'
 import { filesIn, LONG, quickly, run } from '../run.js'
 import { observe, projectWith, runShards } from '../sharded.js'
 
