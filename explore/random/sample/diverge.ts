@@ -14,6 +14,7 @@ import {
 import { shrinkRun } from '../../../traces/shrink/index.js'
 import { locateRun, type Scheduler } from '../../walks/schedulers/index.js'
 import { Schedules } from '../../walks/schedules.js'
+import { FAST_CHECK_SETTINGS } from './fast-check-settings.js'
 
 export interface DivergeRequest {
   readonly seed: number
@@ -80,7 +81,7 @@ export class DivergenceSampler {
     const { scheduler, position } = locateRun(start, this.scheduler)
     const arbitrary = new Schedules(() => this.#pair[side], depth, scheduler)
     const keep = (run: Run) => void runs.push(run)
-    const details = withDefaultSettings(fc, () =>
+    const details = withDefaultSettings(FAST_CHECK_SETTINGS, () =>
       fc.check(fc.property(arbitrary, keep), { seed, path: String(position), numRuns: count }),
     )
     if (details.failed) throw details.errorInstance

@@ -26,6 +26,7 @@ import { runValidatorsOf } from '../../liveness/graph/index.js'
 import { AnswerProbe, findStalls, StuckRunDetector } from '../../liveness/progress/index.js'
 import { locateRun, type Scheduler } from '../../walks/schedulers/index.js'
 import { Schedules } from '../../walks/schedules.js'
+import { FAST_CHECK_SETTINGS } from './fast-check-settings.js'
 
 /** Runs `start` to `start + count - 1` of a seed. A run does not depend on the batch that contains it. */
 export interface BatchRequest {
@@ -223,7 +224,9 @@ export class Sampler {
       return goesOn
     }
     const parameters = { seed, path: String(position), numRuns: count, endOnFailure: true }
-    const details = withDefaultSettings(fc, () => fc.check(fc.property(arbitrary, predicate), parameters))
+    const details = withDefaultSettings(FAST_CHECK_SETTINGS, () =>
+      fc.check(fc.property(arbitrary, predicate), parameters),
+    )
     if (details.failed && goesOn) throw details.errorInstance
   }
 
