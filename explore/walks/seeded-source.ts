@@ -1,4 +1,4 @@
-/** A source of random numbers for the walks that are no numbered run. */
+/** A source of random numbers for walks other than the numbered random runs. */
 import seedrandom from 'seedrandom'
 import type { RandomSource } from './schedulers/index.js'
 
