@@ -3,13 +3,11 @@
  * it would not notice a handler that later writes into something that the predicate reads. After a complete search, every such
  * write has happened, however the code reaches the object.
  */
-import { isInvariant, isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
-import { catchModelError, isShipped, ModelError, predicateOf, type State } from '../../kernel/index.js'
+import { isInvariant } from '../../kernel/base/property-kinds/index.js'
+import { catchModelError, ModelError, type State } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
+import { mayReadOutsideState } from './held-answers.js'
 import { Judge } from './judge.js'
-
-export const CHANGED_ANSWER =
-  "its answer for a state changed during the search, so it reads a value outside the state; keep that value in a node's state or an observer"
 
 /** The number of states to judge again from the start of a list, from its end, and at even distances. */
 const SAMPLE_SIZE = 8
@@ -26,11 +24,8 @@ export function findChangedAnswers(
   properties: readonly AnyProperty[],
   states: () => readonly State[],
 ): AnyProperty[] {
-  const own = properties.filter(
-    (each) => (isInvariant(each) || isQuiescenceProperty(each)) && !isShipped(predicateOf(each)),
-  )
-  // A program's nodes run in sandboxes, which share no object with a property.
-  if (own.length === 0 || judge.system.cluster.protocol.definition.runtime !== undefined) return []
+  const own = properties.filter((each) => mayReadOutsideState(judge.system, each))
+  if (own.length === 0) return []
   const [sample, fresh] = [states(), new Judge(judge.system)]
   const hasHeld = (property: AnyProperty, state: State): boolean =>
     isInvariant(property) || (judge.isQuiescent(state, property) && judge.answer(property, state) === true)

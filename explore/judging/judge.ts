@@ -32,6 +32,7 @@ import { messageWithLine } from '../../kernel/system/index.js'
 import { describeNonBoolean, describeValue } from '../../kernel/value/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import type { AnyStepProperty } from '../../properties/internal.js'
+import { withChangeDetection } from './held-answers.js'
 import { ExplainedSteps } from './steps/index.js'
 
 /** `true`, `false`, or the message of an exception, which counts as a violation. */
@@ -181,7 +182,9 @@ export class Judge {
       if (isHistoryProperty(property)) throw new Error('a history property is judged by its checker')
       const { holds } = property
       const { ids } = viewOf(this.system, this.system.initial)
-      memos = (holds.parts?.(ids) ?? [holds]).map((part) => new Memoised(this.system, this.#guard(property, part)))
+      memos = (holds.parts?.(ids) ?? [holds]).map(
+        (part) => new Memoised(this.system, withChangeDetection(this.system, property, this.#guard(property, part))),
+      )
       this.#answers.set(property, memos)
     }
     return memos

@@ -163,11 +163,11 @@ export class Memoised<T> {
 
   constructor(
     readonly system: System,
-    readonly compute: (view: AnyView) => T,
+    readonly compute: (view: AnyView, state: State) => T,
   ) {
     this.#cursor = { state: system.initial, onRead: () => {} }
     const view = viewAt(system, this.#cursor)
-    const call = (): T => compute(view)
+    const call = (): T => compute(view, this.#cursor.state)
     this.#call = system.native?.memoise(call, () => this.#readNativeNode()) ?? call
   }
 

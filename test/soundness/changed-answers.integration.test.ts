@@ -22,13 +22,13 @@ function emitter() {
 }
 
 /** The last count tells a listener, and leads back to the initial state. */
-function counting(emit: () => void) {
+function counting(emit: () => void, last = LAST) {
   const start = () => next(Counter(), setTimer('up'), setTimer('reset'))
   const counter = role({
     init: start,
     timeout: {
       up(state) {
-        if (state.count < LAST) return next(state.set('count', state.count + 1), setTimer('up'))
+        if (state.count < last) return next(state.set('count', state.count + 1), setTimer('up'))
         emit()
         return start()
       },
@@ -71,4 +71,26 @@ describe.each(Object.entries(SEARCHES))('%s', (_, search) => {
 test.each([true, false])('symbolic search proves a property unless it reads that: %s', async (readsEvents) => {
   const { verdict } = await exhaust(suiteWithListener(readsEvents), { workers: 1, search: 'symbolic' })
   expect(verdict === 'valid').toBe(!readsEvents)
+})
+
+describe('once a random run has made the write', () => {
+  /** The direct runs, which come first, do not count this far, but some of the random runs do. */
+  const REACHED = 9
+  const checkOne = async (subject: never) =>
+    (await check(subject, { workers: 1, runs: 1_000, states: 0 })).targets[0]!.properties[0]
+
+  test('the property is unknown, with its line, and has no counterexample', async () => {
+    const { emit, count } = emitter()
+    const property = always<View>('uncharged', ({ nodes }) => nodes.counter[0]!.count >= 0 && count() === 0)
+    expect(await checkOne(suite(counting(emit, REACHED) as never, [property] as never) as never)).toMatchObject({
+      verdict: 'unknown',
+      reason: expect.stringMatching(/changed during the search.*changed-answers\.integration\.test\.ts:\d+/),
+    })
+  })
+
+  test('a property that does not read it keeps its violation, even if it empties the arrays of its view', async () => {
+    const property = always<View>('low', ({ nodes }) => (nodes.counter as { count: number }[]).pop()!.count < REACHED)
+    const subject = suite(counting(emitter().emit, REACHED) as never, [property] as never) as never
+    expect(await checkOne(subject)).toMatchObject({ verdict: 'invalid' })
+  })
 })

@@ -99,6 +99,7 @@ export function activityOf(system: System, taken: Iterable<number>, budgets: rea
   const lists = { roles: [...roles], senders: [...senders], invoked: [...invoked], succeeded: [...succeeded] }
   const atServers = servers.length > 0 && { servers: mergeStatementActivities(servers) }
   const atRoutes = routes.length > 0 && { routes: mergeRouteActivities(routes) }
+  for (const recheck of cluster.guards.rechecks.values()) recheck()
   const reservations = [...cluster.guards.reservations.values()]
   return mergeActivities([
     { budgets, hasMessages, hasWaited, errors, reservations, serviceMethods, ...lists, ...atServers, ...atRoutes },

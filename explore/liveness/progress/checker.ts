@@ -7,7 +7,8 @@ import { type AnyView, catchModelError, Run, type State, type System } from '../
 import type { AnyProperty } from '../../../properties/index.js'
 import type { LivenessProperty } from '../../../properties/internal.js'
 import type { Trace } from '../../../traces/index.js'
-import { CHANGED_ANSWER, findChangedAnswers } from '../../judging/changed-answers.js'
+import { findChangedAnswers } from '../../judging/changed-answers.js'
+import { describeChangedAnswer } from '../../judging/held-answers.js'
 import type { Judge } from '../../judging/judge.js'
 import type { ShortestOptions } from '../../judging/results.js'
 import type { NodeRenaming } from '../../state-space/node-renaming.js'
@@ -125,7 +126,8 @@ export class ProgressChecker {
 
   /** Call it after a complete search, with the properties that have held, and a sample of the states. */
   checkChangedAnswers(properties: readonly AnyProperty[], states: () => readonly State[]): void {
-    for (const { name } of findChangedAnswers(this.judge, properties, states)) this.#undecided.set(name, CHANGED_ANSWER)
+    for (const property of findChangedAnswers(this.judge, properties, states))
+      this.#undecided.set(property.name, describeChangedAnswer(property))
   }
 
   /**

@@ -73,6 +73,10 @@ export class CallChain {
     return getOrInsert(this.#definitions, node, () => this.#resolve(node).filter(isNode))
   }
 
+  membersOf(owner: SyntaxNode, key: string | undefined): SyntaxNode[] {
+    return this.#member(owner, key).filter(isNode)
+  }
+
   argumentAt(index: number): SyntaxNode[] {
     return this.#member(this.call?.arguments ?? [], index).filter(isNode)
   }
@@ -115,6 +119,10 @@ export class CallChain {
   #resolve(node: SyntaxNode | undefined): Definition[] {
     if (!node) return []
     if (node.type === 'ThisExpression') return [closest(node, hasMembers)].filter(hasMembers)
+    if (this.isDeep && node.type === 'Super')
+      return this.#resolve(closest(node, hasMembers).parent.superClass as SyntaxNode | undefined)
+    // As in `instance ??= new Registry()`.
+    if (this.isDeep && node.type === 'AssignmentExpression') return this.#resolve(node.right)
     if (node.type === 'MemberExpression') return this.#withoutCycles(node, () => this.#accessed(node))
     if (!isReference(node)) return [node]
     const binding = bindingOf(node)
@@ -202,17 +210,19 @@ export class CallChain {
     if (key === undefined || !isNode(owner)) return []
     if (owner.type === 'Program') return this.#exported(owner, key)
     if (this.isDeep && owner.type === 'CallExpression')
-      return this.#membersOf(owner, key, () => this.definitionsOf(owner.callee!).filter(isFunction).flatMap(returnedBy))
+      return this.#inheritedMembers(owner, key, () =>
+        this.definitionsOf(owner.callee!).filter(isFunction).flatMap(returnedBy),
+      )
     const [declared = owner] = owner.type === 'NewExpression' ? this.definitionsOf(owner.callee!) : []
     const body = declared.childNodes.find(({ type }) => type === 'ClassBody') ?? declared
     const member = hasMembers(body) ? body.childNodes.findLast((each) => keyName(each) === key) : undefined
     const parent = body.type === 'ClassBody' && (body.parent.superClass as SyntaxNode | null)
-    if (this.isDeep && member === undefined && parent) return this.#membersOf(body, key, () => [parent])
+    if (this.isDeep && member === undefined && parent) return this.#inheritedMembers(body, key, () => [parent])
     return this.#resolve(member && valueOfMember(member)[0])
   }
 
   /** The members of the expressions that `owner` takes its own from. */
-  #membersOf(owner: SyntaxNode, key: string, originsOf: () => readonly SyntaxNode[]): Definition[] {
+  #inheritedMembers(owner: SyntaxNode, key: string, originsOf: () => readonly SyntaxNode[]): Definition[] {
     return this.#withoutCycles(owner, () =>
       originsOf().flatMap((origin) => this.#resolve(origin).flatMap((each) => this.#member(each, key))),
     )

@@ -90,8 +90,8 @@ class AccessWalker {
 
   #use(node: SyntaxNode, frame: Frame): void {
     const { role, parent, object } = node
-    const functions = this.#functionsOf(node)
     const isCall = role === 'CallExpression.callee'
+    const functions = isCall ? this.#calleesOf(node, frame) : this.#functionsOf(node)
     for (const each of functions) this.#visit(each, this.#frameOf(each, isCall ? parent : undefined, frame, object))
     if (functions.length > 0 || this.#isOnlyPassedOn(node)) return
     // A getter may also be at the start of a longer chain.
@@ -111,6 +111,15 @@ class AccessWalker {
 
   #functionsOf(node: SyntaxNode): SyntaxNode[] {
     return this.chain.definitionsOf(node).filter(isFunction)
+  }
+
+  /** Only the frame can tell the class of an object that was passed to a function or a constructor. */
+  #calleesOf(callee: SyntaxNode, frame: Frame): SyntaxNode[] {
+    const functions = this.#functionsOf(callee)
+    if (functions.length > 0) return functions
+    return this.#partsOf(callee.object, frame)
+      .flatMap(({ root, path }) => (path.length === 0 ? this.chain.membersOf(root, keyName(callee)) : []))
+      .filter(isFunction)
   }
 
   /** The use of an alias or a parameter counts in its place. */
@@ -157,6 +166,7 @@ class AccessWalker {
       ])
     switch (node.type) {
       case 'ThisExpression':
+      case 'Super':
         return frame.get('this') ?? []
       case 'MemberExpression': {
         const isNamespace = this.chain.definitionsOf(node.object!)[0]?.type === 'Program'

@@ -57,6 +57,22 @@ test.for<Parameters<typeof declare>>([
     "db.table('a').push(id)",
     "return db.table('a').includes(id)",
   ],
+  [
+    `${DB}; class Shop { constructor(private table) {} sell(id) { this.table.save(id) } }; const shop = new Shop(db)`,
+    'shop.sell(id)',
+    'return db.has(id)',
+  ],
+  [`${DB}; const store = (table, id) => table.save(id)`, 'store(db, id)', 'return db.has(id)'],
+  [
+    `${TABLE}; class Log extends Table { save(id) { super.save(-id) } }; const db = new Log()`,
+    'db.save(id)',
+    'return db.has(id)',
+  ],
+  [
+    'class Alarm { static one; raised = false; static get() { return (Alarm.one ??= new Alarm()) } raise() { this.raised = true } }',
+    'Alarm.get().raise()',
+    'return !Alarm.get().raised',
+  ],
   ['const copies = [new Set(), new Set()]', 'for (const each of copies) each.add(id)', 'return copies[0].has(id)'],
   [
     'const saved = []; class Repo { constructor(private all) {} save(id) { this.all.push(id) } }; const repo = new Repo(saved)',
