@@ -101,7 +101,7 @@ export const CHECK_OPTIONS = {
     ...PAGE_OPTION,
     ...SOURCE_OPTION,
     report: flagOnly(folder, 'write an HTML index, and one page per counterexample'),
-    junit: flagOnly(file, 'write JUnit XML', { see: 'start/projects.md#junit' }),
+    junit: flagOnly(file, 'write JUnit XML', { see: 'start/checking-a-model.md#junit' }),
     ...TRACE_FILE_OPTIONS,
   }),
   ...inGroup('Repeating one run', {

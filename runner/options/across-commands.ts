@@ -104,7 +104,7 @@ export const SOURCE_OPTION = inGroup('Files', {
   hasSource: flagOnly(boolean, 'leave the model and its source code out of pages', {
     flagName: 'no-source',
     perShard: true,
-    see: 'reference/reports.md#secrets',
+    see: 'reference/secrets.md',
   }),
 })
 

@@ -12,30 +12,49 @@ const summaryRow =
   (sectionText) =>
     new RegExp(`^\\| ${row} \\| (.*) \\|$`, 'm').exec(sectionText(section))?.[1]?.split(' | ')
 
+/** Returns a column of a section's table of single searches. `offset` counts columns from the named one. */
+function searchColumn(text: string, column: string, offset = 0): number[] {
+  const table = /^\| search .*\n(\|.*\n)*/m.exec(text)?.[0] ?? ''
+  const [header = [], , ...rows] = table
+    .trim()
+    .split('\n')
+    .map((line) => line.split(' | '))
+  return rows.map((cells) => Number(cells[header.indexOf(column) + offset]))
+}
+
+const cpuRatiosIn = (text: string): number[] => searchColumn(text, 'Faultline, s CPU', 1)
+
 /** Pools the ratios of CPU time of the single searches in several sections. */
 const pooledCpuRatios =
   (...sections: string[]): Spread =>
   (sectionText) => {
-    const ratios = sections.flatMap((section) => {
-      const table = /^\| search .*\n(\|.*\n)*/m.exec(sectionText(section))?.[0] ?? ''
-      const [header = [], , ...rows] = table
-        .trim()
-        .split('\n')
-        .map((line) => line.split(' | '))
-      return rows.map((cells) => Number(cells[header.indexOf('Faultline, s CPU') + 1]))
-    })
+    const ratios = sections.flatMap((section) => cpuRatiosIn(sectionText(section)))
     return ratios.length === 0 ? undefined : spreadCells(ratios)
   }
 
-/** `#` stands for the number of cases. */
-const FIGURES: readonly (readonly [spread: Spread, work: string, peer: string])[] = [
+/** The CPU seconds of Faultline in the searches that have a ratio. */
+const searchSeconds =
+  (section: string): Spread =>
+  (sectionText) => {
+    const ratios = cpuRatiosIn(sectionText(section))
+    const seconds = searchColumn(sectionText(section), 'Faultline, s CPU')
+    return spreadCells(seconds.filter((_, row) => !Number.isNaN(ratios[row])))
+  }
+
+/** `#` stands for the number of cases. Where start-up dominates, a ratio alone misleads, so the row has seconds too. */
+const FIGURES: readonly (readonly [ratios: Spread, work: string, peer: string, seconds?: Spread])[] = [
   [pooledCpuRatios('stateright-full', 'stateright-long'), '# large searches', 'Stateright'],
   [
     summaryRow('spin-full', 'CPU time'),
     'two-phase commit on one thread, where SPIN needs less CPU than Stateright',
     'SPIN',
   ],
-  [summaryRow('stateright-small', 'CPU time'), '# small searches, where start-up dominates', 'Stateright'],
+  [
+    summaryRow('stateright-small', 'CPU time'),
+    '# small searches, where start-up dominates',
+    'Stateright',
+    searchSeconds('stateright-small'),
+  ],
   [summaryRow('random-runs', 'fast-check'), 'a step of random runs, in # models', 'plain fast-check'],
   [summaryRow('random-runs', 'Stateright'), 'the same', 'Stateright'],
   [summaryRow('porcupine', 'verdict only'), 'linearizability of # public logs, warm, verdict only', 'Porcupine'],
@@ -43,15 +62,18 @@ const FIGURES: readonly (readonly [spread: Spread, work: string, peer: string])[
     summaryRow('porcupine-command', 'ratio'),
     'a whole command with an HTML report for each of # logs, where start-up dominates',
     'Porcupine',
+    summaryRow('porcupine-command', 'Faultline, s CPU'),
   ],
 ]
 
 /** Replaces the rows of the table. A figure that is not recorded has no row. */
 export function withFigures(readme: string, sectionText: SectionText): string {
-  const rows = FIGURES.flatMap(([spread, work, peer]) => {
-    const [cases, minimum, median, maximum] = spread(sectionText) ?? []
+  const rows = FIGURES.flatMap(([ratios, work, peer, seconds]) => {
+    const [cases, minimum, median, maximum] = ratios(sectionText) ?? []
     if (cases === undefined) return []
-    return `| ${work.replace('#', cases)} | ${peer} | ${cases === '1' ? '' : `${minimum} to ${maximum}`} | ${median} |\n`
+    const [, least, , most] = seconds?.(sectionText) ?? []
+    const time = least === undefined ? '' : ` (Faultline takes ${least} to ${most} s)`
+    return `| ${work.replace('#', cases)}${time} | ${peer} | ${cases === '1' ? '' : `${minimum} to ${maximum}`} | ${median} |\n`
   })
   const [before, after] = readme.split(HEAD)
   if (after === undefined) throw new Error(`expected a table in README.md that starts with\n${HEAD}`)

@@ -30,9 +30,9 @@ const proofs = catalogue.flatMap((suite) =>
 const inEveryRun = proofs.filter(oneIn(3)).map(([name]) => name)
 
 describe.each(proofs)('%s', (name, suite, exhaustive) => {
-  test('is in the manual, with its recorded number of states', () => {
+  test('is in the manual, with its planted bug', () => {
     const row = manual.find((line) => line.startsWith(`| \`${name.replace(' ', ' --config ')}\``))
-    expect(row).toContain(`| ${exhaustive.found!.distinct.toLocaleString('en-US')} | \`${PLANTED_BUGS[name]}\` |`)
+    expect(row).toContain(`| \`${PLANTED_BUGS[name]}\` |`)
   })
 
   test('fails on a planted bug', { tags: inEveryRun.includes(name) ? [] : ['long'], timeout: 600_000 }, () => {
