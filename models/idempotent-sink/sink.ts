@@ -24,7 +24,7 @@ type Tables = {
 const tables: Tables = { role: 'sink', orders: List(), dailyCount: 0, dailyOffset: 0, orderCount: 0, writtenByRun: 0 }
 const Sink = Record(tables)
 const SinkWithInbox = Record<Tables>({ ...tables, inbox: Map(), expiredBelow: 0 })
-type Sink = ReturnType<typeof Sink>
+export type Sink = ReturnType<typeof Sink>
 
 /** What readers of the sink see. A change to its bookkeeping, such as keys or a cache, is not an effect. */
 export const outputOf = ({ orders, dailyCount, orderCount, writtenByRun }: Sink): List<unknown> =>

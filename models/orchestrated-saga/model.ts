@@ -16,6 +16,7 @@
  * orchestrator crash and restart from their databases. Each service decides whether its step fails.
  */
 import { List, type Map, Record } from 'immutable'
+import { balanceOf, type Movement, movementsIn } from '../shared/movements.js'
 import { nodeAt } from '../shared/requests.js'
 import { configs, fields, generalConfigs, withOneLess } from './configs.js'
 import { words } from './messages.js'
@@ -34,10 +35,23 @@ const Entry = Record<EntryFields>({ what: 'charge', amount: 0 })
 const EntryWithOrder = Record<EntryFields>({ what: 'charge', amount: 0, order: '' })
 export type Entry = ReturnType<typeof Entry>
 
-const itemsIn = (tickets: Map<string, string>): number =>
-  tickets.count((ticket) => ticket === 'reserved' || ticket === 'cooking')
-const ledgerEntry = (taken: number, out: 'charge' | 'reserve', back: 'refund' | 'release') =>
-  taken === 0 ? null : Entry({ what: taken > 0 ? out : back, amount: Math.abs(taken) })
+const holdsItem = (ticket: string | undefined): boolean => ticket === 'reserved' || ticket === 'cooking'
+const itemsIn = (tickets: Map<string, string>): number => tickets.count(holdsItem)
+
+/** Adds the entries for a change in the wallet or the tickets. */
+function withEntries(
+  ledger: List<Entry>,
+  movements: readonly Movement[],
+  [out, back]: readonly [Entry['what'], Entry['what']],
+  isSoleSaga: boolean,
+): List<Entry> {
+  return movements.reduce((known, { order, taken }) => {
+    const entry = { what: taken > 0 ? out : back, amount: Math.abs(taken) }
+    if (isSoleSaga) return known.push(Entry(entry))
+    // Sorting keeps interleavings of different sagas from multiplying the states.
+    return known.push(EntryWithOrder({ ...entry, order })).sortBy((each) => each.order)
+  }, ledger)
+}
 
 export const orchestratedSaga = words.protocol({
   name: 'orchestrated-saga',
@@ -61,24 +75,30 @@ export const orchestratedSaga = words.protocol({
     ledger: {
       init: () => List<Entry>(),
       observe: (ledger, observation) => {
-        const { role, event } = observation
-        if (event.type !== 'receive') return ledger
-        const entry =
-          role === 'payment'
-            ? ledgerEntry(observation.before.wallet - observation.after.wallet, 'charge', 'refund')
-            : role === 'restaurant'
-              ? ledgerEntry(
-                  itemsIn(observation.after.tickets) - itemsIn(observation.before.tickets),
-                  'reserve',
-                  'release',
-                )
-              : null
-        if (entry === null) return ledger
-        const { from, order } = event.message
+        const { role, event, before, after, sent } = observation
+        const peers = [...(event.type === 'receive' ? [event.message.from] : []), ...sent.map(({ to }) => to)]
         // Only a sole orchestrator has no number in its name.
-        if (from === 'orchestrator') return ledger.push(entry)
-        // Sorting keeps interleavings of different sagas from multiplying the states.
-        return ledger.push(EntryWithOrder({ ...entry.toObject(), order })).sortBy((each) => each.order)
+        const isSoleSaga = peers.includes('orchestrator') || ledger.some((entry) => !entry.has('order'))
+        const entriesOf = (order: string) => ledger.filter((entry) => isSoleSaga || entry.order === order)
+        if (role === 'payment') {
+          const movements = movementsIn(observation, {
+            taken: before.wallet - after.wallet,
+            before: before.charges,
+            after: after.charges,
+            holds: (row) => row === 'charged',
+            heldBy: (order) => balanceOf(entriesOf(order), 'charge', 'refund'),
+          })
+          return withEntries(ledger, movements, ['charge', 'refund'], isSoleSaga)
+        }
+        if (role !== 'restaurant') return ledger
+        const movements = movementsIn(observation, {
+          taken: itemsIn(after.tickets) - itemsIn(before.tickets),
+          before: before.tickets,
+          after: after.tickets,
+          holds: holdsItem,
+          heldBy: () => 1,
+        })
+        return withEntries(ledger, movements, ['reserve', 'release'], isSoleSaga)
       },
     },
   },

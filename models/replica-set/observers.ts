@@ -38,7 +38,7 @@ export const rolledBack = {
   init: () => Map<OpId, NodeId>(),
   observe: (known: Map<OpId, NodeId>, { node, event, before, after }: ObservedStep): Map<OpId, NodeId> => {
     const [old, now] = [(before as Member).oplog, (after as Member).oplog]
-    if (old === now || event.type !== 'receive') return known
+    if (old === now || (event.type !== 'receive' && event.type !== 'timeout')) return known
     const kept = Set(now.map(({ op }) => op))
     return old.reduce((all, { op }) => (op === null || kept.has(op) ? all : all.set(op, node)), known)
   },

@@ -33,7 +33,7 @@ export const allWal = ({ wal, buffers }: Server): Wal => (buffers.isEmpty() ? wa
 export const discarded = {
   init: () => Set<OpId>(),
   observe: (known: Set<OpId>, { role, event, before, after }: Observation): Set<OpId> => {
-    if (role !== 'server' || event.type !== 'receive') return known
+    if (role !== 'server' || (event.type !== 'receive' && event.type !== 'timeout')) return known
     const [old, now] = [(before as Server).wal, (after as Server).wal]
     if (old === now || now.take(old.size).equals(old)) return known
     return known.union(old.filter((record, i) => !record.equals(now.get(i))).map(({ op }) => op))

@@ -1,6 +1,6 @@
 /**
- * Which orders and runs have taken effect, and how often. The tables decide. The observer `ledger` knows only messages
- * with one order or run, so it is used only to attribute a daily count, and only where it accounts for that count.
+ * Which orders and runs have taken effect, and how often. The tables decide. The observer `ledger` cannot always tell
+ * which order was counted, so it is used only to attribute a daily count, and only where it accounts for that count.
  */
 import type { ViewOf } from '../../../kernel/index.js'
 import type { idempotentSink } from '../../../models/idempotent-sink/index.js'
