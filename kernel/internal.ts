@@ -1,10 +1,12 @@
 /** What other folders need of the kernel, but no model does. */
 
 export { guardDate } from './guards/ambient.js'
+export { addedTimersOf, noteAddedTimers, noteFairness, timersUnknownTo } from './protocol/added-timers.js'
 export { findUnknownName } from './protocol/event-names.js'
 export { locateHandler } from './protocol/handler-location.js'
 export { baseOf, isDefinedByCall, isSimplifiable, markSimplifiable } from './protocol/provenance.js'
 export { type RoleHandler, wrapAllHandlers, wrapHandlers } from './protocol/wrap-handlers.js'
+export { timeoutsSpentBy } from './run/run.js'
 export type { ViewSource } from './run/view.js'
 export { describeBusyRun, WAITS_PAST_HORIZON } from './system/busy.js'
 export { ALTERNATIVES_MAX } from './system/calls.js'

@@ -68,6 +68,9 @@ export class Reference {
   readonly #dropsToDead: boolean
   readonly initial: ReferenceState
 
+  /** The timers that the bound on timeouts was not written for. */
+  addedTimers: readonly string[] = []
+
   constructor({ definition }: AnyProtocol, configName?: string, faults: Record<string, number> = {}) {
     const given = definition as unknown as {
       roles: Record<string, { definition: RoleTable }>
@@ -210,10 +213,16 @@ export class Reference {
     const run = (from: ReferenceState[], handler: Handler, ...args: unknown[]) =>
       from.flatMap((next) => this.#react(next, id, handler(state, ...args, this.#context(id, s))))
     const without = (timer: string) => withNode(s, id, { timers: timers.filter((other) => other !== timer) })
+    const isAdded = (timer: string) => this.addedTimers.includes(timer.startsWith('{') ? JSON.parse(timer).type : timer)
     return [
       ...timers.flatMap((timer) => {
         const data = timer.startsWith('{') ? [JSON.parse(timer) as { type: string }] : []
-        return run(spend(without(timer), 'timeout'), timeout![data[0]?.type ?? timer]!, ...data)
+        const fire = (from: ReferenceState[]) => run(from, timeout![data[0]?.type ?? timer]!, ...data)
+        const isRetry = ({ nodes: { [id]: after } }: ReferenceState) =>
+          is(after!.state, state) &&
+          after!.timers.some((set) => isAdded(set) && (set === timer || !timers.includes(set)))
+        const isFree = isAdded(timer) && !fire([without(timer)]).every(isRetry)
+        return fire(isFree ? [without(timer)] : spend(without(timer), 'timeout'))
       }),
       ...(runtime?.allows('proceed', state) ? run([s], runtime.proceed) : []),
       ...(runtime?.allows('callFailure', state) ? run(spend(s, 'callFailure'), runtime.callFailure) : []),

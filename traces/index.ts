@@ -27,7 +27,15 @@ export {
   type UnshrunkScenario,
   unshrunkScenarioOf,
 } from './record.js'
-export { eventName, lastTickOf, ReplayMismatch, replayTrace, systemOf, systemOptionsOf } from './replay.js'
+export {
+  eventName,
+  lastTickOf,
+  ReplayMismatch,
+  replayTrace,
+  sharedBoundOf,
+  systemOf,
+  systemOptionsOf,
+} from './replay.js'
 export { maskTrace, rememberSecretsInTrace } from './secrets.js'
 export {
   type FailingSystem,

@@ -14,7 +14,7 @@ import {
   type SystemOptions,
   toJson,
 } from '../kernel/index.js'
-import { currentEventOf } from '../kernel/internal.js'
+import { addedTimersOf, currentEventOf } from '../kernel/internal.js'
 import { fingerprintOf, recordStart, recordSteps, withoutDetails } from './record.js'
 import type { Trace } from './trace.js'
 import { withoutTraffic } from './traffic.js'
@@ -65,10 +65,23 @@ const buildSystem = (trace: Trace, protocol: AnyProtocol): System =>
 export const lastTickOf = ({ property, steps }: Trace): number | undefined =>
   isLiveness(property) ? undefined : steps.at(-1)?.time
 
+/** The smallest bound on timeouts, not below the recorded one, that allows the trace if every timer counts. */
+export function sharedBoundOf({ budgets: { timeout = 0 }, freeTimers, steps }: Trace): number {
+  const fired = freeTimers === undefined ? 0 : steps.filter(({ event }) => event.type === 'timeout').length
+  return Math.max(timeout ?? Infinity, fired)
+}
+
+function budgetsFor(trace: Trace, { definition }: AnyProtocol): Record<string, number> {
+  const limits = Object.entries(trace.budgets).map(([name, limit]) => [name, limit ?? Infinity] as const)
+  const budgets = Object.fromEntries([...BUDGETS.map((name) => [name, 0] as const), ...limits])
+  if (trace.freeTimers === undefined) return budgets
+  // A copy does not know its added timers where the catalogue is not loaded, as in a page.
+  const isKnown = trace.freeTimers.every((name) => addedTimersOf(definition).includes(name))
+  return isKnown ? { ...budgets, freeTimers: 1 } : { ...budgets, timeout: sharedBoundOf(trace) }
+}
+
 /** Returns the setting that the trace was recorded in. */
 export function systemOptionsOf(trace: Trace, protocol: AnyProtocol): SystemOptions {
-  const faults = Object.entries(trace.budgets).map(([name, limit]) => [name, limit ?? Infinity] as const)
-  const none = BUDGETS.map((name) => [name, 0] as const)
   const config = trace.config.value
   if (config === null || typeof config !== 'object' || Array.isArray(config))
     throw new ModelError(
@@ -84,7 +97,7 @@ export function systemOptionsOf(trace: Trace, protocol: AnyProtocol): SystemOpti
     ),
     lastTick: lastTickOf(trace),
     config: namedConfig(trace, protocol) ?? config,
-    faults: Object.fromEntries([...none, ...faults]),
+    faults: budgetsFor(trace, protocol),
     ...(trace.workload === undefined ? {} : { workload: trace.workload.operations }),
   }
 }

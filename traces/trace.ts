@@ -34,6 +34,8 @@ export interface Trace {
   readonly workload?: TraceWorkload
   /** The budget of each fault, and the other bounds. An absent key means 0; null means unlimited. */
   readonly budgets: Readonly<Record<string, number | null>>
+  /** The timers that the model adds to its base, if they fire without counting against the bound `timeout`. */
+  readonly freeTimers?: readonly string[]
   readonly property: TraceProperty
   /**
    * Absent for a violation. `holds`: the steps do not violate the property, as in a witness or a manual run. `unknown`: they

@@ -110,6 +110,7 @@ function searchExtent(
   const gaps = [
     ...settings.map(({ what }) => what),
     ...(describeLimitHit(report) === '' ? [] : [`the states beyond --${report.end}`, ...sampledProgress(passes)]),
+    ...freeTimerGaps(report),
     ...livenessGaps(passes.flatMap(({ name }) => livenessCutOf(name, report) ?? [])),
     ...(probed === undefined ? [] : [`that runs can finish, except from ${count(probed, 'state')}`]),
   ]
@@ -123,6 +124,13 @@ function searchExtent(
     next: resume ?? stepsThatCheck(settings),
   }
 }
+
+const freeTimerGaps = ({ freeTimerStates: states }: NonNullable<ExhaustOutcome['report']>): string[] =>
+  states === undefined
+    ? []
+    : [
+        `added timers beyond the bound on timeouts, except in the first ${count(states, 'state')} of a search that did not finish`,
+      ]
 
 /** Describes the verdict of a property. */
 export const exhaustVerdictText = (property: Property, outcome: ExhaustOutcome): string =>

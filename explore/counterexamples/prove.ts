@@ -93,7 +93,7 @@ export function budgetsUsed({ system, last }: Run): Budgets {
     // Unlimited budgets are not counted in the state.
     return [name, slot < 0 ? budgets[name] : budgets[name] - last[slot]!] as const
   })
-  return Object.fromEntries(used) as Budgets
+  return { ...budgets, ...Object.fromEntries(used) }
 }
 
 function search(

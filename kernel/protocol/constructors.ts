@@ -18,6 +18,7 @@ import {
   type Transition,
   type VocabularyShape,
 } from '../vocabulary/vocabulary.js'
+import { noteAddedTimers } from './added-timers.js'
 import type { AnyProtocol, ErasedProtocol, Protocol, ProtocolDefinition } from './protocol.js'
 import { checkProtocol, ROLE_OPTIONS, warnOfReplacedDurable } from './protocol-options.js'
 import { markExtended, registerRoles, registerVariant } from './provenance.js'
@@ -138,6 +139,7 @@ function createWords<V extends VocabularyShape>(additions: Additions): Words<V> 
       const extended = withAdditions(location, base.definition as unknown as ErasedProtocol, additions)
       const patch = typeof given === 'function' ? given(exposeProtocol(extended) as never) : given
       const definition = patchProtocol(location, extended, patch, additions)
+      noteAddedTimers(definition, extended, 'variant')
       const declaration = new Declaration(words.variant, base)
       for (const [role, { definition: patched }] of Object.entries(definition.roles))
         if (patched.addFields !== undefined)

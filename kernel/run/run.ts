@@ -1,9 +1,11 @@
 /** A run: a sequence of states that starts at the initial state, and the choices between them. */
 import { ModelError } from '../base/errors.js'
+import { EVENT } from '../base/events/index.js'
 import type { ScheduledEvent } from '../base/scheduled-event.js'
 import { maskData, rememberSecretsIn } from '../base/secrets/index.js'
 import { protocolName } from '../system/cluster.js'
 import { failedChoiceOf } from '../system/enabled.js'
+import { kindOf } from '../system/events.js'
 import { type ChosenEvent, describe, resolveEvent } from '../system/labels.js'
 import { NETWORK_BIT, type State, slotBit } from '../system/layout.js'
 import type { System } from '../system/system.js'
@@ -132,3 +134,7 @@ export function replayExactly(
   }
   return { run, stuckAt: undefined }
 }
+
+/** Counts the timeouts of a run that count against the bound. */
+export const timeoutsSpentBy = ({ system, states, choices }: Run): number =>
+  choices.filter(({ event }, i) => kindOf(event) === EVENT.timeout && !system.isFreeFiring(states[i]!, event)).length

@@ -1,6 +1,7 @@
 /** Derives what the bounds on time and timeouts kept from happening in a proof. */
 import type { LaterSearch } from '../../explore/analyses/bounded/index.js'
 import type { SearchReport } from '../../explore/exhaustive/index.js'
+import { addedTimersOf } from '../../kernel/internal.js'
 import { buildCluster } from '../../kernel/system/index.js'
 import { count } from '../../traces/render/index.js'
 import type { Target } from '../loading/targets.js'
@@ -11,7 +12,7 @@ interface Proof {
   /** The names of the properties that are proved. */
   readonly proved: readonly string[]
   /** The search with the declared horizon. */
-  readonly search: Pick<SearchReport, 'deadlines' | 'activity'> | undefined
+  readonly search: Pick<SearchReport, 'deadlines' | 'activity' | 'freeTimerStates'> | undefined
   readonly laterSearches?: readonly LaterSearch[] | undefined
 }
 
@@ -30,6 +31,7 @@ export function limitProof({
   const limits = {
     ...(lastTick !== undefined && { lastTick }),
     ...(deadline !== undefined && { deadline }),
+    ...(search?.freeTimerStates !== undefined && { countedTimers: addedTimersOf(target.protocol.definition) }),
     ...(unfiredTimers.length > 0 && { unfiredTimers }),
   }
   return { ...(Object.keys(limits).length > 0 && { limits }), ...(later && { states: later.states }) }

@@ -4,11 +4,13 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { searchOf } from '../../explore/exhaustive/index.js'
+import { vocabularyOf } from '../../kernel/index.js'
 import { buildCluster } from '../../kernel/system/index.js'
+import { twoPhaseCommit } from '../../models/two-phase-commit/index.js'
 import { always } from '../../properties/index.js'
 import { resultOf, smallSearches } from '../../test/declared-searches.js'
 import { diskInMemory } from '../../test/disk.js'
-import { pingPong } from '../../test/protocols.js'
+import { erased, pingPong } from '../../test/protocols.js'
 import { UsageError } from '../platform/errors.js'
 import { openCheckpointStore } from './checkpoints.js'
 
@@ -50,4 +52,19 @@ test.each([
   writeFileSync(file, readFileSync(file, 'latin1').replace(/"corrections":\d+,/, ''), 'latin1')
   expect(open(true).restartReason?.includes('a duplicate right after its original') ?? false).toBe(order === 'fifo')
   expect(readdirSync(folder)).toEqual([kept])
+})
+
+test('a checkpoint in which an added timer spent the bound is resumed only with that bound', () => {
+  const { variant, next } = vocabularyOf(twoPhaseCommit, { timers: { flush: {} } })
+  const protocol = erased(
+    variant(twoPhaseCommit, 'flushing', { participant: { durable: [], timeout: { flush: (state) => next(state) } } }),
+  )
+  const folder = mkdtempSync(join(tmpdir(), 'faultline-'))
+  const open = (isResumed: boolean, faults = {}) =>
+    openCheckpointStore({ folder, isResumed, cluster: () => buildCluster(protocol, { faults }) }, {}, undefined, true)
+  const shared = { freeTimers: 0 }
+  const options = { system: { faults: shared }, limits: { states: 500 }, checkpoints: open(false, shared) }
+  searchOf(protocol, [always('true', () => true)], options).run()
+  expect(open(true, shared).last).toBeDefined()
+  expect(open(true).restartReason).toContain('counted the added timers against the bound')
 })

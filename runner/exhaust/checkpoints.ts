@@ -56,6 +56,8 @@ interface Header {
   readonly madeBy: string
   readonly catalogueRevision?: number
   readonly corrections?: number
+  /** Present if added timers did not count against the bound on timeouts. */
+  readonly freeTimers?: 1
   readonly search: string
   readonly progress: Checkpoint['progress']
   readonly growth: Checkpoint['growth']
@@ -86,11 +88,12 @@ export function openCheckpointStore(
       `expected a folder without a checkpoint, got ${folder}, which has one (resume it with --resume, or remove ${file})`,
     )
   const saved = isResumed ? read(file, name, disk, model) : {}
+  const freeTimers = model.cluster?.().budgets.freeTimers
   let nextWriteAt = isEager ? 0 : performance.now() + INTERVAL_MIN_MS
   const offer: Checkpoints['offer'] = (take) => {
     const begin = performance.now()
     if (begin < nextWriteAt) return
-    write(file, name, take(), disk)
+    write(file, { search: name, ...(freeTimers && { freeTimers }) }, take(), disk)
     const end = performance.now()
     if (!isEager) nextWriteAt = end + Math.max(INTERVAL_MIN_MS, INTERVAL_FACTOR * (end - begin))
   }
@@ -161,7 +164,12 @@ function* readChunks(disk: Disk | undefined, length: number): Generator<Uint8Arr
   }
 }
 
-function write(file: string, search: string, { progress, growth, image }: Checkpoint, disk: Disk | undefined): void {
+function write(
+  file: string,
+  identity: Pick<Header, 'search' | 'freeTimers'>,
+  { progress, growth, image }: Checkpoint,
+  disk: Disk | undefined,
+): void {
   const { tables, states, stored } = image
   const held = [tables, states, new Uint8Array(image.log.buffer, image.log.byteOffset, image.log.byteLength)]
   const all = function* (): Generator<Uint8Array> {
@@ -174,7 +182,7 @@ function write(file: string, search: string, { progress, growth, image }: Checkp
     madeBy: version(),
     catalogueRevision: CATALOGUE_REVISION,
     corrections: CORRECTIONS.length,
-    search,
+    ...identity,
     progress,
     growth,
     lengths: [...held.map(({ length }) => length), 8 * stored],
@@ -238,6 +246,13 @@ function read(
     if (imageVersion < IMAGE_VERSION) return { restartReason: setAside('its tables have an earlier format') }
     const missed = cluster && CORRECTIONS.slice(value.corrections ?? 0).find(({ affects }) => affects(cluster()))
     if (missed !== undefined) return { restartReason: setAside(missed.reason) }
+    const budgets = cluster?.().budgets
+    if (budgets !== undefined && budgets.timeout < Infinity && budgets.freeTimers !== value.freeTimers)
+      return {
+        restartReason: setAside(
+          `its search ${value.freeTimers ? 'did not count' : 'counted'} the added timers against the bound on timeouts`,
+        ),
+      }
     if (difference === 'model')
       return { restartReason: setAsideForModel('its properties or configuration fields differ') }
     if (difference === 'reductions')

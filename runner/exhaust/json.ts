@@ -3,7 +3,7 @@
 import { coveredSteps } from '../../explore/exhaustive/index.js'
 import { toModel } from '../../explore/exhaustive/model/index.js'
 import { isLiveness, isQuiescenceProperty, isReachability } from '../../kernel/base/property-kinds/index.js'
-import { budgetsJson } from '../../kernel/system/index.js'
+import { type BudgetName, budgetsJson } from '../../kernel/system/index.js'
 import { traceKind } from '../../traces/index.js'
 import type { LineCoverage } from '../causes/line-watch.js'
 import { rounded } from '../check/json.js'
@@ -159,10 +159,7 @@ function spaceJson(
       isReachability({ kind }) && verdict !== 'valid' ? [name] : [],
     ),
     budgetsSpent: Object.fromEntries(
-      Object.entries(budgetsSpent).map(([name, states]) => [
-        name,
-        { limit: budgets[name as keyof typeof budgets], states },
-      ]),
+      Object.entries(budgetsSpent).map(([name, states]) => [name, { limit: budgets[name as BudgetName], states }]),
     ),
     ...(report.resumed === undefined ? {} : { resumed: report.resumed }),
     storage: {

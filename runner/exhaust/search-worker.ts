@@ -15,6 +15,7 @@ import { openCheckpointStore, removeCheckpoint, withCheckpointMismatchError } fr
 import { createSpillFile } from './disk.js'
 import type { SearchRequest } from './plan.js'
 import { createSearchWorkers } from './search-threads.js'
+import { searchWithFallback } from './shared-bound.js'
 
 declare module '../workers/messages.js' {
   interface CommandJobs {
@@ -43,7 +44,15 @@ const PROGRESS_DELAY_MAX_MS = 1_000
 const MEMORY_CHECK_INTERVAL_MS = 20
 
 /** Calls `onProgress` at the start, once a second, and after the last state is checked. */
-export async function searchStates(
+export const searchStates = (
+  target: WireTarget,
+  request: SearchRequest,
+  shouldStop: () => boolean,
+  onProgress: (report: SearchReport) => void,
+): Promise<Answers['exhaust']> =>
+  searchWithFallback(target, request, (...search) => searchOnce(...search, shouldStop, onProgress))
+
+async function searchOnce(
   target: WireTarget,
   { memoryLimitBytes, outline: isOutlined, showsReached, workers, checkpoint, disk: folder, ...request }: SearchRequest,
   shouldStop: () => boolean,
@@ -55,6 +64,7 @@ export async function searchStates(
     target: protocolName(protocol),
     properties: properties.map(({ name }) => name),
     ...options,
+    faults: withoutFreeTimers(options.faults),
     ...identity,
     ...(protocol.definition.runtime && { program: protocol.definition.runtime.sourceDigest }),
   }
@@ -121,6 +131,13 @@ export async function searchStates(
     ...(outline === undefined ? {} : { outline }),
     ...(isOverMemoryLimit ? { isOverMemoryLimit: true } : {}),
   }
+}
+
+/** The header of a checkpoint says whether timers were free, so that the same command still finds its checkpoint. */
+function withoutFreeTimers(faults: WireTarget['faults']): WireTarget['faults'] {
+  if (faults?.freeTimers === undefined) return faults
+  const { freeTimers: _, ...others } = faults
+  return Object.keys(others).length === 0 ? undefined : others
 }
 
 /** Names the violated and the stalled properties and, if `showsReached`, the `sometimes` properties that were reached. */

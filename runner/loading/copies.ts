@@ -2,9 +2,10 @@
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { getOrInsert } from '../../kernel/base/index.js'
+import { isLiveness } from '../../kernel/base/property-kinds/index.js'
 import { declarationOf, loadSource } from '../../kernel/guards/index.js'
 import type { AnyProtocol } from '../../kernel/index.js'
-import { isDefinedByCall } from '../../kernel/internal.js'
+import { isDefinedByCall, noteAddedTimers, noteFairness } from '../../kernel/internal.js'
 import { readSourceText } from '../../kernel/user-code/source/index.js'
 import type { Suite } from '../../properties/index.js'
 import { isCopyRegistered, registerCopy } from '../../properties/kinds/origin/index.js'
@@ -89,7 +90,19 @@ export const isEditedCopy = ({ copiedFrom, protocol }: Suite): boolean =>
 
 export async function registerCopies(suites: Map<string, Suite>): Promise<Map<string, Suite>> {
   for (const suite of suites.values())
-    if (suite.copiedFrom !== undefined && !isCopyRegistered(suite))
-      registerCopy(suite, isEditedCopy(suite) ? await shippedSuite(suite.copiedFrom) : undefined)
+    if (suite.copiedFrom !== undefined && !isCopyRegistered(suite)) {
+      const original = isEditedCopy(suite) ? await shippedSuite(suite.copiedFrom) : undefined
+      registerCopy(suite, original)
+      if (original !== undefined) noteTimersOfCopy(suite, original)
+    }
   return suites
+}
+
+/** A fairness that the user has not edited is inherited, like that of a variant. */
+function noteTimersOfCopy(copy: Suite, { protocol: { definition }, properties }: Suite): void {
+  for (const { protocol } of [copy, ...copy.variants]) noteAddedTimers(protocol.definition, definition, 'copy')
+  for (const { name, fairness } of copy.properties.filter(isLiveness)) {
+    const original = properties.filter(isLiveness).find((each) => each.name === name)
+    if (fairness && JSON.stringify(fairness) === JSON.stringify(original?.fairness)) noteFairness(fairness, definition)
+  }
 }

@@ -9,6 +9,8 @@ export interface ProofLimits {
   readonly deadline?: number
   /** The timers, as `role.timer`, that were set and that the bound on timeouts never let fire. */
   readonly unfiredTimers?: readonly string[]
+  /** The added timers that had to be counted against the bound on timeouts, for the search to finish. */
+  readonly countedTimers?: readonly string[]
 }
 
 const TIMERS_NAMED_MAX = 3
@@ -17,9 +19,10 @@ const TIMERS_NAMED_MAX = 3
 export function proofLimitsText(all: readonly ProofLimits[]): string {
   const timed = all.filter(({ lastTick }) => lastTick !== undefined)
   const held = all.filter(({ unfiredTimers }) => unfiredTimers !== undefined)
+  const counted = all.filter(({ countedTimers }) => countedTimers !== undefined)
   const clause = (some: readonly ProofLimits[], textOf: typeof timeText): string =>
     some.length === 0 ? '' : `, ${some.length === all.length ? '' : `in ${some.length} of them only `}${textOf(some)}`
-  return clause(timed, timeText) + clause(held, timersText)
+  return clause(timed, timeText) + clause(counted, countedText) + clause(held, timersText)
 }
 
 function timeText(all: readonly ProofLimits[]): string {
@@ -29,6 +32,11 @@ function timeText(all: readonly ProofLimits[]): string {
   const end = isCommon ? `tick ${ticks[0]}` : `ticks from ${Math.min(...ticks)} to ${Math.max(...ticks)}`
   if (deadlines.length === 0) return `up to ${end}`
   return `up to ${end} (${all.length === 1 ? 'a' : 'the first unsearched'} deadline lies at tick ${Math.min(...deadlines)})`
+}
+
+function countedText(all: readonly ProofLimits[]): string {
+  const names = [...new Set(all.flatMap(({ countedTimers }) => countedTimers!))]
+  return `with ${listText(names)} counted against the bound on timeouts`
 }
 
 function timersText(all: readonly ProofLimits[]): string {

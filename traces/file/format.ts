@@ -90,6 +90,7 @@ const TRACE_FIELDS: readonly (keyof Trace)[] = [
   'config',
   'workload',
   'budgets',
+  'freeTimers',
   'property',
   'verdict',
   'minimality',

@@ -189,12 +189,15 @@ export function startPhrases(
 }
 
 /** Lists the fault budgets and their use: `budget used: crash 1 of 1 · loss 0 of 2`. */
-export function budgetPhrases({ budgets, steps, machine }: Trace): Phrase[] {
+export function budgetPhrases({ budgets, freeTimers = [], steps, machine }: Trace): Phrase[] {
   // A machine has no budgets: its faults are ordinary actions.
   if (machine) return []
   const used = new Map<string, number>()
+  const fired = new Set<string>()
   for (const { event } of steps) {
-    for (const name of eventDefinitionOf(event)?.spends ?? []) used.set(name, (used.get(name) ?? 0) + 1)
+    const timer = event.type === 'timeout' && freeTimers.find((name) => event.timer.split('(')[0] === name)
+    if (timer) fired.add(escapeInvisible(timer))
+    else for (const name of eventDefinitionOf(event)?.spends ?? []) used.set(name, (used.get(name) ?? 0) + 1)
   }
   const allowed = Object.entries(budgets).filter(([name, budget]) => budget !== 0 || used.has(name))
   const items = allowed.map(([name, budget]) => {
@@ -203,8 +206,9 @@ export function budgetPhrases({ budgets, steps, machine }: Trace): Phrase[] {
     return phrase(`${BUDGET_WORDS.get(name) ?? escapeInvisible(name)} ${spent} ${limit}`, spent > 0 ? 'fault' : 'dim')
   })
   const [first, ...rest] = items
-  if (first === undefined) return [phrase('no faults allowed', 'dim')]
-  return [{ ...first, text: `budget used: ${first.text}` }, ...rest]
+  const free = [...fired].map((timer) => phrase(`added timer ${timer} not counted`, 'dim'))
+  if (first === undefined) return [phrase('no faults allowed', 'dim'), ...free]
+  return [{ ...first, text: `budget used: ${first.text}` }, ...rest, ...free]
 }
 
 /** Display names for the budgets whose keys are not self-explanatory. */

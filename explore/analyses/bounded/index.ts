@@ -1,5 +1,6 @@
 /** The bounded searches that follow the random runs of `check`: of the requested configuration, then of its restrictions and smaller scopes. */
 
+export { hasEndlessTimer } from './endless-timers.js'
 export { findIdleDeliveries, type IdleDeliveries } from './idle-deliveries.js'
 export {
   type DeadlineRequest,

@@ -19,6 +19,8 @@ const GROWTH_DEFAULT = 4
 export const isWithinScope = (scope: Pick<SmallerScope, 'levels'>, other: Pick<SmallerScope, 'levels'>): boolean =>
   scope.levels.every((level, i) => level <= other.levels[i]!)
 
+export const withSharedBound = ({ freeTimers: _, ...budgets }: Budgets): Budgets => budgets
+
 export class ScopeOrder {
   /** The first budget of each is the fault or bound itself, and the others are its recoveries and variations. */
   readonly #kinds: readonly (readonly BudgetName[])[]
@@ -59,6 +61,12 @@ export class ScopeOrder {
       .sort((a, b) => a.expectedStates - b.expectedStates)
   }
 
+  /** The scope that has every budget as declared. */
+  get whole(): SmallerScope {
+    const levels = this.#kinds.map(([name]) => this.declared[name!])
+    return this.#scopeOf(levels, 0)
+  }
+
   isDeclared({ levels }: SmallerScope): boolean {
     return this.#kinds.every(([name], i) => levels[i] === this.declared[name!])
   }
@@ -82,6 +90,8 @@ export class ScopeOrder {
       for (const name of names) allowances.set(name, (allowances.get(name) ?? 0) + allowance)
     }
     const lowered = [...allowances].map(([name, allowance]) => [name, Math.min(declared[name], allowance)])
-    return { levels, expectedStates, budgets: { ...declared, ...Object.fromEntries(lowered) } }
+    const budgets: Budgets = { ...declared, ...Object.fromEntries(lowered) }
+    // The command that repeats the proof gives its bound, which then counts every timer.
+    return { levels, expectedStates, budgets: budgets.timeout < declared.timeout ? withSharedBound(budgets) : budgets }
   }
 }

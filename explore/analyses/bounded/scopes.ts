@@ -25,7 +25,8 @@ import { endsInStall, noProgressVerdict, stallTrace } from '../../liveness/progr
 import { pathOf } from '../../random/guided/index.js'
 import { type LedgerFact, undecidedFacts } from '../../verdicts/ledger/index.js'
 import { findUnexercised, withoutVacuousPasses } from '../../verdicts/unexercised/index.js'
-import { isWithinScope, ScopeOrder, type SmallerScope } from './scope-order.js'
+import { hasEndlessTimer } from './endless-timers.js'
+import { isWithinScope, ScopeOrder, type SmallerScope, withSharedBound } from './scope-order.js'
 
 export interface ScopeSearch {
   readonly budgets: Budgets
@@ -77,6 +78,8 @@ export const proveScopes = (
 class ScopeProver {
   readonly #judge: Judge
   readonly #order: ScopeOrder
+  /** Whether added timers count against the bound on timeouts. That makes even the declared budgets a smaller scope. */
+  readonly #sharesBound: boolean
   readonly #proved: (ProvedScope & SmallerScope)[] = []
   readonly #facts: LedgerFact[] = []
   #statesLeft: number
@@ -91,12 +94,16 @@ class ScopeProver {
     private readonly options: ScopeOptions,
   ) {
     this.#judge = new Judge(new System(protocol, given))
-    this.#order = new ScopeOrder(this.#judge.system.cluster.budgets)
+    const { budgets } = this.#judge.system.cluster
+    this.#sharesBound = hasEndlessTimer(this.#judge.system)
+    this.#order = new ScopeOrder(this.#sharesBound ? withSharedBound(budgets) : budgets)
     this.#statesLeft = EXPLICIT_STATES_PER_STATE * options.states
     this.#workLeft = SYMBOLIC_WORK_PER_STATE * options.states
   }
 
   run(): ScopeProofs {
+    if (this.#sharesBound && this.#prove(this.#order.whole, false))
+      return { proved: this.#proved, next: undefined, facts: this.#facts }
     this.#climb(false, ({ expectedStates }) => expectedStates < Math.min(this.options.states, this.#statesLeft))
     // The two budgets pay for the same time, so what the explicit searches have proved leaves less for the others.
     if (this.#proved.length > 1) this.#workLeft /= 3
@@ -121,16 +128,24 @@ class ScopeProver {
   #climb(isSymbolic: boolean, isAffordable: (scope: SmallerScope) => boolean): void {
     const tooLarge: SmallerScope[] = []
     const isOpen = (scope: SmallerScope): boolean =>
-      isAffordable(scope) && !this.#order.isDeclared(scope) && !tooLarge.some((failed) => isWithinScope(failed, scope))
+      isAffordable(scope) &&
+      (this.#sharesBound || !this.#order.isDeclared(scope)) &&
+      !tooLarge.some((failed) => isWithinScope(failed, scope))
     while (this.#facts.length === 0 && !this.options.shouldStop()) {
       const scope = this.#order.next().find(isOpen)
       if (scope === undefined) return
-      const report = catchModelError(() => this.#search(scope, isSymbolic))
-      // Throws the error again if the declared scope has it too.
-      if (report instanceof ModelError) replayEnabled(this.#judge.system, report.schedule)
-      if (report instanceof ModelError || report.end !== 'complete') tooLarge.push(scope)
-      else this.#accept(scope, report)
+      if (!this.#prove(scope, isSymbolic)) tooLarge.push(scope)
     }
+  }
+
+  /** Returns whether the search finished. */
+  #prove(scope: SmallerScope, isSymbolic: boolean): boolean {
+    const report = catchModelError(() => this.#search(scope, isSymbolic))
+    // Throws the error again if the declared scope has it too.
+    if (report instanceof ModelError) replayEnabled(this.#judge.system, report.schedule)
+    if (report instanceof ModelError || report.end !== 'complete') return false
+    this.#accept(scope, report)
+    return true
   }
 
   #search({ budgets }: SmallerScope, isSymbolic: boolean): SearchReport {

@@ -9,9 +9,9 @@ import {
   System,
   toJson,
 } from '../../../kernel/index.js'
-import { buildCluster } from '../../../kernel/system/index.js'
+import { type BudgetName, buildCluster } from '../../../kernel/system/index.js'
 import { propertiesFor, type Suite } from '../../../properties/index.js'
-import { type Trace, traceProperty } from '../../../traces/index.js'
+import { sharedBoundOf, type Trace, traceProperty } from '../../../traces/index.js'
 import type { StepperOffer, StepperSetting } from '../../../traces/report/index.js'
 import { configNameOf, optionsOf } from './session.js'
 
@@ -59,7 +59,7 @@ function usableBudgets(protocol: AnyProtocol): string[] {
 
 function budgetsOf(protocol: AnyProtocol, config: string, names: readonly string[]): Budgets {
   const { budgets } = buildCluster(protocol, { config })
-  return Object.fromEntries(names.map((name) => [name, limitOf(budgets[name as keyof typeof budgets])]))
+  return Object.fromEntries(names.map((name) => [name, limitOf(budgets[name as BudgetName])]))
 }
 
 const limitOf = (limit: number): number | null => (limit === Infinity ? null : limit)
@@ -97,8 +97,11 @@ function faultsOf(suite: Suite, setting: StepperSetting, trace: Trace): Record<s
   const variant = suite.variants.find(({ protocol }) => protocol.variant === setting.variant)
   const { budgets } = new System(variant?.protocol ?? suite.protocol, optionsOf(setting.config, setting)).cluster
   const limits = BUDGETS.map((name) => {
-    const wanted = Object.hasOwn(trace.budgets, name) ? trace.budgets[name]! : 0
-    return [name, wanted, limitOf(budgets[name])] as const
+    const recorded = Object.hasOwn(trace.budgets, name) ? trace.budgets[name]! : 0
+    const has = limitOf(budgets[name])
+    // A bound that replaces the declared one counts every timer.
+    const isShared = name === 'timeout' && (recorded !== has || budgets.freeTimers === undefined)
+    return [name, isShared ? limitOf(sharedBoundOf(trace)) : recorded, has] as const
   })
   return Object.fromEntries(limits.flatMap(([name, wanted, has]) => (wanted === has ? [] : [[name, wanted]])))
 }

@@ -47,6 +47,8 @@ export interface SearchReport {
   /** Handlers, or actions of a machine, that never ran. */
   readonly never: UnusedHandlers
   readonly budgets: Budgets
+  /** @internal Present if added timers were counted against the bound, because a search in which they are free stopped after this many states. */
+  readonly freeTimerStates?: number
   /** For each finite budget, the number of states in which it is exhausted. */
   readonly budgetsSpent: Readonly<Record<string, number>>
   /** The faults, operations and roles that occurred. Absent for a plain machine, unless it refines another. */

@@ -22,7 +22,7 @@ export function fairMachine(judge: MachineJudge): FairModel {
   return {
     name: system.machine.name,
     scope: { config: system.config },
-    fairness,
+    fairnessOf: (property) => property.fairness ?? fairness,
     undecidable: system.constraint && "the machine's constraint hides steps that liveness may depend on",
     fairnessFlaw: ({ weak = [], strong = [] }) => {
       const unknown = [...weak, ...strong].find((kind) => !labels.some(({ kinds }) => kinds.includes(kind)))

@@ -1,18 +1,7 @@
 /** Computes the successors of a set of words under one kind of external step, grouped by their effect on the context. */
 import type { Alphabet } from './alphabet.js'
 import { NO_WORDS, VERTEX_HEADER, type WordSet, type WordSets } from './diagram/index.js'
-import type { NodeSteps } from './node-steps.js'
-
-/** All events of one kind, or all invocations of one client operation. */
-export interface StepGroup {
-  readonly id: number
-  readonly kind: number
-  /** The client and the operation of an `invoke`; otherwise -1. */
-  readonly client: number
-  readonly operation: number
-  /** The nodes that can take the step. */
-  readonly nodes: readonly number[]
-}
+import type { NodeSteps, StepGroup } from './node-steps.js'
 
 type Successor = readonly [effect: number, letter: number, rest: WordSet]
 
@@ -62,13 +51,12 @@ export class ImageComputer {
   }
 
   #addOwnSteps(set: WordSet, successors: Successor[]): void {
-    const { kind, operation } = this.#group
     const alphabet = this.#alphabet
     const sink = (local: number, rest: WordSet, effect: number) =>
       successors.push([effect, alphabet.local(local), rest])
     this.#sets.forEachEdge(set, (letter, rest) => {
       this.#sets.countWork()
-      this.steps.external(kind, operation, alphabet.values[letter]!, rest, sink)
+      this.steps.external(this.#group, alphabet.values[letter]!, rest, sink)
     })
   }
 

@@ -2,7 +2,7 @@
  * The steps of one node, applied to a set of word suffixes. A step is internal if it leaves the context as it is, and
  * external otherwise. Handlers run only for pairs of a local state and a stimulus that occur in some reachable state.
  */
-import { EVENT, KINDS } from '../../../kernel/base/events/index.js'
+import { type BudgetName, EVENT, KINDS } from '../../../kernel/base/events/index.js'
 import { PairTable } from '../../../kernel/base/integers/index.js'
 import { KernelBug, ModelError, type System } from '../../../kernel/index.js'
 import { isExempt } from '../../../kernel/internal.js'
@@ -14,6 +14,18 @@ import type { Inboxes } from './inboxes.js'
 import { SceneKeys } from './scene-keys.js'
 import { type CompiledReaction, PLAIN_OUTCOME, ReactionCompiler, type StepOutcome } from './transitions.js'
 import { type EditInstruction, OPCODE, type WordEditor } from './word-editor.js'
+
+/** All events of one kind that spend the same budgets, or all invocations of one client operation. */
+export interface StepGroup {
+  readonly id: number
+  readonly kind: number
+  readonly spends: readonly BudgetName[]
+  /** The client and the operation of an `invoke`; otherwise -1. */
+  readonly client: number
+  readonly operation: number
+  /** The nodes that can take the step. */
+  readonly nodes: readonly number[]
+}
 
 /** Receives a node's next local state, the words that follow it, and an index into `NodeSteps.effects`. */
 export type StepSink = (local: number, rest: WordSet, effect: number) => void
@@ -51,6 +63,8 @@ export class NodeSteps {
   failure: StepFailure | undefined
   /** Called for each reaction that occurs and changes its node, at least once. */
   onReaction: ((reaction: number, source: StepOrigin) => void) | undefined
+  /** Whether some timeouts spend a counted budget, and others do not. */
+  readonly hasFreeTimers: boolean
   readonly #system: System
   readonly #alphabet: Alphabet
   readonly #editor: WordEditor
@@ -70,6 +84,7 @@ export class NodeSteps {
     const { cluster, obsolete } = this.#system
     const isFree = (kind: number) => KINDS[kind]!.spends.every((name) => cluster.budgets[name] === Infinity)
     this.#freeKinds = SATURATED_KINDS.filter(isFree)
+    this.hasFreeTimers = this.#system.freeTimers !== undefined && !isFree(EVENT.timeout)
     this.#skipsGuards = inboxes.rules.dropsObsolete || !obsolete.isDeclared
   }
 
@@ -81,11 +96,13 @@ export class NodeSteps {
 
   internal(local: number, rest: WordSet, sink: StepSink): void {
     for (const kind of this.#freeKinds) this.#take(kind, 0, local, rest, true, sink)
+    if (this.hasFreeTimers) this.#timeOut(local, true, rest, true, sink)
   }
 
-  /** `operation` is the client operation of an `invoke`. The caller checks budgets. */
-  external(kind: number, operation: number, local: number, rest: WordSet, sink: StepSink): void {
-    this.#take(kind, operation, local, rest, false, sink)
+  /** The caller checks budgets. */
+  external({ kind, spends, operation }: StepGroup, local: number, rest: WordSet, sink: StepSink): void {
+    if (kind === EVENT.timeout && spends.length === 0) this.#timeOut(local, true, rest, false, sink)
+    else this.#take(kind, operation, local, rest, false, sink)
   }
 
   #take(kind: number, operation: number, local: number, rest: WordSet, isInternal: boolean, sink: StepSink): void {
@@ -97,9 +114,17 @@ export class NodeSteps {
     else if (kind === EVENT.forge) this.#forge(local, rest, sink)
     else if (kind === EVENT.invoke) this.#react(kind, local, STIMULUS.invoke, operation, rest, false, sink)
     else if (kind !== EVENT.timeout) throw new KernelBug(`symbolic search has no step for ${KINDS[kind]!.name}`)
-    else
-      for (const timer of this.#system.dueTimers(local, this.#system.nowAt(this.#context.state, locals.nodeOf(local))))
-        this.#react(kind, local, STIMULUS.timeout, timer, rest, isInternal, sink)
+    else this.#timeOut(local, false, rest, isInternal, sink)
+  }
+
+  /** Fires either the timers that are free in this local state, or the others. */
+  #timeOut(local: number, areFree: boolean, rest: WordSet, isInternal: boolean, sink: StepSink): void {
+    const system = this.#system
+    if (!system.locals.canStep(local)) return
+    const now = system.nowAt(this.#context.state, system.locals.nodeOf(local))
+    for (const timer of system.dueTimers(local, now))
+      if (!this.hasFreeTimers || system.freeTimers!.has(local, timer, now) === areFree)
+        this.#react(EVENT.timeout, local, STIMULUS.timeout, timer, rest, isInternal, sink, areFree)
   }
 
   #deliver(local: number, rest: WordSet, isInternal: boolean, sink: StepSink): void {
@@ -155,6 +180,7 @@ export class NodeSteps {
     rest: WordSet,
     isInternal: boolean,
     sink: StepSink,
+    isFreeTimer = false,
   ): void {
     const system = this.#system
     if (
@@ -163,7 +189,7 @@ export class NodeSteps {
       !mayLoseInCrash(system, local, stimulus, operand)
     )
       return
-    const isFree = isInternal || this.#freeKinds.includes(kind)
+    const isFree = isInternal || isFreeTimer || this.#freeKinds.includes(kind)
     const now = system.nowAt(this.#context.state, system.locals.nodeOf(local))
     try {
       for (const compiled of this.compiler.alternatives(kind, local, stimulusOf(stimulus, operand), now)) {

@@ -6,9 +6,9 @@ import { ClientLog, clientWord } from '../../../kernel/system/index.js'
 import { Alphabet } from './alphabet.js'
 import { ContextTable, type StateContext } from './contexts.js'
 import { NO_WORDS, type WordSet, WordSets } from './diagram/index.js'
-import { ImageComputer, type StepGroup } from './image.js'
+import { ImageComputer } from './image.js'
 import { type DropRules, Inboxes } from './inboxes.js'
-import { type ContextEffect, NodeSteps, type StepOrigin, UNOBSERVED } from './node-steps.js'
+import { type ContextEffect, NodeSteps, type StepGroup, type StepOrigin, UNOBSERVED } from './node-steps.js'
 import { Projector } from './projector.js'
 import { Saturator } from './saturation.js'
 import { StepGuards } from './step-guards.js'
@@ -68,11 +68,12 @@ export class SymbolicSpace {
     const kinds = KINDS.filter(({ of, kind }) =>
       of === 'node' ? system.nodeEvents.some((event) => event.kind === kind) : ['message', 'timer', 'lie'].includes(of),
     )
-    this.#groups = kinds
+    const freeTimeouts = this.steps.hasFreeTimers ? [{ kind: EVENT.timeout, spends: [] }] : []
+    this.#groups = [...kinds, ...freeTimeouts]
       .filter(({ spends }) => spends.every((name) => system.cluster.budgets[name] > 0))
-      .map(({ kind }) => ({ id: kind, kind, client: -1, operation: -1, nodes }))
+      .map(({ kind, spends }, id) => ({ id, kind, spends, client: -1, operation: -1, nodes }))
     this.#invocations = system.reactions.operations.map(({ client, nodes }, operation) => {
-      return { id: KINDS.length + operation, kind: EVENT.invoke, client, operation, nodes }
+      return { id: this.#groups.length + operation, kind: EVENT.invoke, spends: [], client, operation, nodes }
     })
   }
 
@@ -136,8 +137,7 @@ export class SymbolicSpace {
 
   #enabledGroups(state: State): StepGroup[] {
     const { system } = this
-    const isAffordable = ({ kind }: StepGroup) =>
-      KINDS[kind]!.spends.every((name) => system.budgetLeft(state, name) > 0)
+    const isAffordable = ({ spends }: StepGroup) => spends.every((name) => system.budgetLeft(state, name) > 0)
     const groups = this.#groups.filter(isAffordable)
     for (const [client, operations] of system.cluster.clients.entries()) {
       const word = state[system.at.clients + client]!
@@ -162,11 +162,11 @@ export class SymbolicSpace {
   }
 
   /** The context after an external step, in a reused buffer. Mirrors the kernel's `Successors`. */
-  #applyEffect(state: State, { kind, client }: StepGroup, { outcome, observers }: ContextEffect): Int32Array {
+  #applyEffect(state: State, { kind, spends, client }: StepGroup, { outcome, observers }: ContextEffect): Int32Array {
     const { at } = this.system
     const next = this.#next
     next.set(state)
-    for (const name of KINDS[kind]!.spends) if (at.budgets[name] >= 0) next[at.budgets[name]]!--
+    for (const name of spends) if (at.budgets[name] >= 0) next[at.budgets[name]]!--
     if (kind === EVENT.invoke) this.#clients.begin(next, client, outcome.node)
     else if (outcome.node >= 0) this.#clients.abandonAt(next, outcome.node)
     for (const completion of outcome.completions) this.#clients.end(next, completion)

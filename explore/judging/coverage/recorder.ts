@@ -2,8 +2,9 @@
  * Records the coverage of runs. The hot path only counts integer ids; names are resolved at the end of a batch, once
  * per distinct reaction.
  */
-import { BUDGETS, type BudgetName, KINDS } from '../../../kernel/base/events/index.js'
+import { BUDGETS, type BudgetName, EVENT, KINDS } from '../../../kernel/base/events/index.js'
 import { isQuiescent, kindOf, operandOf, type Run, type System } from '../../../kernel/index.js'
+import { timeoutsSpentBy } from '../../../kernel/internal.js'
 import { type Activity, activityOf } from './activity.js'
 import { type BatchCoverage, type BudgetCount, ENDS, type End } from './batch.js'
 import { SketchBuilder } from './distinct.js'
@@ -59,6 +60,7 @@ export class Recorder {
       else if (KINDS[kind]!.of === 'node') this.#faultedLocals.add(states[i + 1]![operandOf(event)]!)
       this.#states.add(this.#fingerprints.of(states[i + 1]!))
     }
+    if (this.system.freeTimers !== undefined) kinds[EVENT.timeout] = timeoutsSpentBy(run)
     this.#runs++
     this.#ends[this.#endOf(run, depthMax)]++
     for (let i = 0; i < this.#budgets.length; i++) countSpending(this.#budgets[i]!, kinds)

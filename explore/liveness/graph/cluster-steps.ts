@@ -85,7 +85,7 @@ export class ClusterSteps implements Steps {
     }
   }
 
-  /** Fires every set timer. These states lie outside the search, so a model error there only blocks the step. */
+  /** Fires the timers that the bound forbids. These states lie outside the search, so a model error there only blocks the step. */
   #fireTimersPastBudget(state: readonly number[], visitor: StepVisitor): void {
     const { system } = this.space
     const { locals, cluster, at } = system
@@ -95,6 +95,7 @@ export class ClusterSteps implements Steps {
       if (!locals.canStep(state[node]!)) continue
       for (const timer of system.dueTimers(state[node]!, system.nowAt(state, node))) {
         const event = timeoutEvent(node, timer)
+        if (system.isFreeFiring(state, event)) continue
         const label = this.equivalence.label(state, event)
         try {
           this.#take(refilled, event, label, visitor)
@@ -120,7 +121,7 @@ export function fairCluster(space: ClusterSpace, judge: Judge): FairModel {
   return {
     name: protocolName(system.cluster.protocol),
     scope: forEachScopeOf(system),
-    fairness: fairnessOf({}, system.cluster),
+    fairnessOf: (property) => fairnessOf(property, system.cluster),
     fairnessFlaw: (fairness) => fairnessFlaw(fairness, system),
     stepsUnder: (view) => new ClusterSteps(space, new StateEquivalence(system, view as RelativeView<AnyView>)),
     predicate: (name, holds) => {

@@ -3,6 +3,7 @@
 import { EVENT, KINDS, RECOVERIES } from '../../../kernel/base/events/index.js'
 import { getOrInsert } from '../../../kernel/base/index.js'
 import { kindOf, operandOf, type System, timerOf } from '../../../kernel/index.js'
+import { timersUnknownTo } from '../../../kernel/internal.js'
 import type { MachineSystem } from '../../../kernel/machine/index.js'
 import { type ActionMessage, START } from '../../../kernel/machine-adapter/internal.js'
 import type { Fairness } from '../../../properties/internal.js'
@@ -22,13 +23,18 @@ export const machineFairness = (system: MachineSystem): Fairness =>
     weak: [...new Set(system.actions.map(({ label }) => actionNameOf(label)))],
   }))
 
-/** The fairness that a property declares, or else the default for its kind of model. */
+/** The fairness that a property declares, or else the default for its kind of model. An inherited one gains the added timers. */
 export function fairnessOf(
   { fairness }: { readonly fairness?: Fairness },
   { protocol, config }: Pick<System['cluster'], 'protocol' | 'config'>,
 ): Fairness {
   const { machineIn } = protocol.definition
-  return fairness ?? (machineIn ? machineFairness(machineIn(config).system) : PROTOCOL_FAIRNESS)
+  if (fairness === undefined) return machineIn ? machineFairness(machineIn(config).system) : PROTOCOL_FAIRNESS
+  const { weak = [], strong = [] } = fairness
+  const added = timersUnknownTo(fairness, protocol.definition).map((name) => `timeout ${name}`)
+  return added.length === 0 || [...weak, ...strong].includes('timeout')
+    ? fairness
+    : { ...fairness, weak: [...weak, ...added] }
 }
 
 const actionNameOf = (label: string): string => label.replace(/\(.*$/s, '')

@@ -30,7 +30,7 @@ export class LassoValidator<View = never> {
         throw new ModelError(`${model.name}: property '${property.name}'`, answer)
       }
     }
-    this.fairness = property.fairness ?? model.fairness
+    this.fairness = model.fairnessOf(property)
     this.isGoal = testOf(property.holds)
     this.#isTrigger = property.from === null ? undefined : testOf(property.from)
   }

@@ -121,7 +121,7 @@ export class LivenessChecker {
       this.#graphs.set(property.view, graph)
     }
     const { labels } = graph.steps
-    const strengths = strengthsOf(property.fairness ?? this.model.fairness, labels)
+    const strengths = strengthsOf(this.model.fairnessOf(property), labels)
     const instances = instancesOf(property, this.model.scope).map((instance) =>
       livenessResult(instance, graph, this.#obligation(instance, graph), strengths),
     )

@@ -131,7 +131,7 @@ export class StateGraph {
   }
 
   #exceedsBound(state: readonly number[], event: number): boolean {
-    return kindOf(event) === EVENT.timeout && this.steps.equivalence!.system.budgetLeft(state, 'timeout') === 0
+    return kindOf(event) === EVENT.timeout && !this.steps.equivalence!.system.mayTimeOut(state, event)
   }
 
   #addShifts(state: readonly number[], vertex: number, steps: readonly ViewedStep[]): void {

@@ -27,10 +27,10 @@ export interface FairModel {
   readonly name: string
   /** What the `forEach` of a property reads. */
   readonly scope: ForEachScope
-  /** The default for properties that declare no fairness. */
-  readonly fairness: Fairness
   /** The reason why no liveness property of this model can be judged, if there is one. */
   readonly undecidable?: string | undefined
+  /** The fairness under which a property is judged in this model. */
+  fairnessOf(property: { readonly fairness?: Fairness }): Fairness
   /** Validates a fairness assumption. Returns the problem, if any. */
   fairnessFlaw(fairness: Fairness): string | undefined
   stepsUnder(view: LivenessProperty<never>['view']): Steps

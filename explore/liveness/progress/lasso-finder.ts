@@ -7,14 +7,13 @@ import {
   type AnyView,
   canonicalText,
   catchModelError,
-  EVENT,
-  kindOf,
   ModelError,
   type Run,
   replayExactly,
   type System,
   toJson,
 } from '../../../kernel/index.js'
+import { timeoutsSpentBy } from '../../../kernel/internal.js'
 import { instancesOf, type LivenessProperty } from '../../../properties/internal.js'
 import { Judge } from '../../judging/judge.js'
 import { isTimeEvent } from '../../state-space/continuation.js'
@@ -209,7 +208,7 @@ export class LassoFinder {
 
   /** A positive bound on timeouts limits only the search, but a bound of zero is an assumption. */
   #isReachable({ run }: LassoRun): boolean {
-    return this.#allowsTimeouts || run.choices.every(({ event }) => kindOf(event) !== EVENT.timeout)
+    return this.#allowsTimeouts || timeoutsSpentBy(run) === 0
   }
 }
 

@@ -5,7 +5,8 @@ import {
   isQuiescenceProperty,
   type KindJudgedOn,
 } from '../../../kernel/base/property-kinds/index.js'
-import { EVENT, kindOf, type Run, type System, viewOf } from '../../../kernel/index.js'
+import { type Run, type System, viewOf } from '../../../kernel/index.js'
+import { timeoutsSpentBy } from '../../../kernel/internal.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { instancesOf } from '../../../properties/internal.js'
 import { explanationFields, type SentencePart, type TraceExplanation } from '../../../traces/explanation/index.js'
@@ -90,7 +91,7 @@ export const failsDespiteWaiting = (run: Run, property: AnyProperty, judge: Judg
 
 /** `bounded` is the system that the user asked for. */
 function explainDeadEnd(run: Run, property: AnyProperty, bounded: System): Required<TraceExplanation> {
-  const timeouts = run.choices.filter(({ event }) => kindOf(event) === EVENT.timeout).length
+  const timeouts = timeoutsSpentBy(run)
   const { timeout } = bounded.cluster.budgets
   const note = `The run takes ${count(timeouts, 'timeout')}, which exceeds the bound timeout ≤ ${timeout}. It is reported because a run within the bound reaches a state from which no way to satisfy '${propertyTitle(property)}' was found, even with fresh timeouts and no more faults.`
   const { horizon } = bounded.cluster.clock ?? { horizon: Infinity }

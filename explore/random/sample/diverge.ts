@@ -100,5 +100,6 @@ export class DivergenceSampler {
 /** Builds both systems with the same configuration and budgets. */
 function pairOf({ base, variant }: Readonly<Record<SideName, AnyProtocol>>, options: SystemOptions): ProtocolPair {
   const system = new System(base, options)
-  return new ProtocolPair(system, new System(variant, { ...options, faults: { ...system.cluster.budgets } }))
+  const faults = { ...system.cluster.budgets, freeTimers: Number(options.faults?.timeout === undefined) }
+  return new ProtocolPair(system, new System(variant, { ...options, faults }))
 }

@@ -126,10 +126,11 @@ async function rerun(
 }
 
 /** A run that is endless, or that goes on past the horizon, is recorded without the bound under which it was found. */
-function timeoutsNeeded({ budgets, lasso, steps }: Trace): number {
+function timeoutsNeeded({ budgets, freeTimers = [], lasso, steps }: Trace): number {
   if (lasso !== undefined) return Math.min(1, limitOf(budgets.timeout))
   if (budgets.timeout !== null) return limitOf(budgets.timeout)
-  return steps.filter(({ event }) => event.type === 'timeout').length
+  return steps.filter(({ event }) => event.type === 'timeout' && !freeTimers.includes(event.timer.split('(')[0]!))
+    .length
 }
 
 const limitOf = (budget: number | null | undefined): number => (budget === null ? Infinity : (budget ?? 0))

@@ -4,7 +4,15 @@ import { type BudgetName, eventOfBudget } from '../../../kernel/base/events/inde
 import { listText } from '../../../kernel/base/index.js'
 import type { Assumption } from '../../summary/index.js'
 
-const PHRASES: Readonly<Record<Exclude<Assumption['kind'], 'service'>, (of: readonly string[]) => string>> = {
+type Phrase = (of: readonly string[], all: readonly Assumption[]) => string
+
+const addedTimersText = (names: readonly string[]): string =>
+  `the added ${names.length === 1 ? 'timer' : 'timers'} ${listText(names)}`
+
+const noTimeoutsText = (all: readonly Assumption[]): string =>
+  `no timer ${all.some(({ kind }) => kind === 'free-timers') ? 'of the base ' : ''}fires (timeout: 0)`
+
+const PHRASES: Readonly<Record<Exclude<Assumption['kind'], 'service'>, Phrase>> = {
   'weak-fairness': (of) => `weak fairness of ${of.join(', ')}`,
   'strong-fairness': (of) => `strong fairness of ${of.join(', ')}`,
   'forced-outcome': (of) => `fairness forces the outcome of ${listText(of)} that changes the state`,
@@ -13,8 +21,10 @@ const PHRASES: Readonly<Record<Exclude<Assumption['kind'], 'service'>, (of: read
   horizon: (of) => `time ends at tick ${listText(of, 'or')} (horizon)`,
   'raised-horizon': (of) => `the search past its deadlines ends at tick ${listText(of, 'or')}`,
   clock: (of) => of.join(', '),
-  'no-timeouts': () => 'no timer fires (timeout: 0)',
-  'probe-timeouts': () => 'no timer fires (timeout: 0), except to finish a run',
+  'no-timeouts': (_, all) => noTimeoutsText(all),
+  'free-timers': (of) => `the bound on timeouts does not count ${addedTimersText(of)}, except for retries`,
+  'counted-timers': (of) => `the bound on timeouts also counts ${addedTimersText(of)}`,
+  'probe-timeouts': (_, all) => `${noTimeoutsText(all)}, except to finish a run`,
   'reliable-roles': (of) => `${listText(of)} never ${of.length === 1 ? 'fails' : 'fail'} (reliable)`,
   network: (of) => `no message is ${listText(of, 'or')}`,
   'calls-survive': () => 'a crash loses no call that was made, even without await',
@@ -58,8 +68,8 @@ export function assumptionPhrases(given: readonly (readonly Assumption[])[]): st
         (isOfProperty ? byProperty : byConfig).every((own) => itemsOf(own).includes(item)),
     )
     const others = items.filter((item) => !shared.includes(item))
-    if (shared.length > 0) common.push(PHRASES[kind](shared))
-    if (others.length > 0) (isOfProperty ? ofProperties : ofConfigs).push(PHRASES[kind](others))
+    if (shared.length > 0) common.push(PHRASES[kind](shared, all))
+    if (others.length > 0) (isOfProperty ? ofProperties : ofConfigs).push(PHRASES[kind](others, all))
   }
   return [
     ...common,

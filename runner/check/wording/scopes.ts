@@ -45,7 +45,9 @@ export function scopeLimits(budgets: Budgets, declared: Budgets): Pick<ProvedSco
 export function scopeCommand(scope: ScopeSearch | ProvedScope, outcome: TargetOutcome, overrides: object = {}): string {
   const { budgets, isSymbolic } = scope
   const { target, properties } = outcome
-  const differs = (name: BudgetName): boolean => budgets[name] !== outcome.budgets![name] || name in overrides
+  const sharesBound = budgets.freeTimers !== outcome.budgets!.freeTimers
+  const differs = (name: BudgetName): boolean =>
+    budgets[name] !== outcome.budgets![name] || name in overrides || (name === 'timeout' && sharesBound)
   const named = Object.fromEntries(BUDGETS.map((name) => [name, Number(differs(name))])) as Budgets
   const flags = Object.entries(scopeLimits(budgets, named)).flatMap(([flag, limits]) =>
     Object.keys(limits).length === 0 ? [] : [`--${flag}`, JSON.stringify(limits)],
@@ -78,14 +80,15 @@ function scopeText(budgets: Budgets, declared: Budgets): string {
   }
   const events = BUDGETS.filter((name) => budgets[name] > 0 && !isImplied(name))
   const lacksFaults = events.every(isBound) && BUDGETS.some((name) => !isBound(name) && declared[name] > 0)
+  const sharesBound = budgets.freeTimers !== declared.freeTimers
   const parts = [
     ...(lacksFaults ? ['no fault'] : []),
     ...events.map((name) =>
       budgets[name] === Infinity ? `any number of ${faultKindsText([name])}` : countOfBudget(name, budgets[name]),
     ),
-    ...(declared.timeout > 0 && budgets.timeout === 0 ? ['no timeout'] : []),
+    ...((declared.timeout > 0 || sharesBound) && budgets.timeout === 0 ? ['no timeout'] : []),
   ]
-  return `with ${listText(parts) || 'no abandoned operation'}`
+  return `with ${listText(parts) || 'no abandoned operation'}${sharesBound ? ', counting the added timers' : ''}`
 }
 
 /** What a scope leaves out, besides faults and timeouts. `total` counts the properties that could be proved. */

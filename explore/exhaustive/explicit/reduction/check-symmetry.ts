@@ -60,11 +60,10 @@ export class SymmetryCheck {
     if (!cluster.keepsIgnored) return
     for (let i = at.network; i < state.length; i++)
       if (isDeliverable(system, state, i)) this.#visitEvent(state, eventOf(EVENT.deliver, state[i]!))
-    if (system.budgetLeft(state, 'timeout') === 0) return
     for (const node of cluster.nodes.keys())
       if (locals.canStep(state[node]!))
         for (const timer of cluster.timers.in(locals.timersOf(state[node]!)))
-          this.#visitEvent(state, timeoutEvent(node, timer))
+          if (system.mayTimeOut(state, timeoutEvent(node, timer))) this.#visitEvent(state, timeoutEvent(node, timer))
   }
 
   #visitEvent(state: State, event: number): void {

@@ -202,11 +202,11 @@ export class ObsoleteVerifier {
   #suppressedSends(state: State, enabled: readonly number[]): number[] {
     const system = this.#system
     const { cluster, locals, reactions, at } = system
-    if (!suppressesTimers(system) || system.budgetLeft(state, 'timeout') === 0) return []
+    if (!suppressesTimers(system)) return []
     return [...cluster.nodes.keys()]
       .filter((node) => locals.canStep(state[node]!))
       .flatMap((node) => cluster.timers.in(locals.timersOf(state[node]!)).map((timer) => timeoutEvent(node, timer)))
-      .filter((event) => !enabled.includes(event))
+      .filter((event) => !enabled.includes(event) && system.mayTimeOut(state, event))
       .flatMap((event) => reactions.idsFrom(system.alternatives(state, event)))
       .flatMap((id) => reactions.reaction(id).sends)
       .filter((envelope) => !state.includes(envelope, at.network))

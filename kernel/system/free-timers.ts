@@ -1,0 +1,44 @@
+/**
+ * Decides which firings spend the bound on timeouts. That of an added timer is free, so that a flush or a queue works under a bound
+ * that was meant for retries or elections. But a retry spends it like any other, or the search would never end.
+ */
+import { catchModelError } from '../base/catch-model-error.js'
+import type { Reaction, Reactions } from './reactions.js'
+import { STIMULUS, stimulusOf } from './stimuli.js'
+
+export class FreeTimers {
+  /** Whether a firing is a retry, by the id of its first reaction. */
+  readonly #isRetry = new Map<number, boolean>()
+
+  constructor(
+    readonly names: readonly string[],
+    private readonly reactions: Reactions,
+  ) {}
+
+  /** Whether a timer that is set in this local state fires without spending a timeout. It may call the timer's handler. */
+  has(local: number, timer: number, now: number): boolean {
+    if (!this.#isAdded(timer)) return false
+    const { reactions } = this
+    // A handler that fails must fire, so that the failure is reported.
+    const isRetry = catchModelError(() => {
+      const first = reactions.alternatives(local, stimulusOf(STIMULUS.timeout, timer), now)
+      const known =
+        this.#isRetry.get(first) ?? reactions.idsFrom(first).every((id) => this.#retries(reactions.reaction(id), timer))
+      this.#isRetry.set(first, known)
+      return known
+    })
+    return isRetry !== true
+  }
+
+  #isAdded(timer: number): boolean {
+    return this.names.includes(this.reactions.cluster.timers.nameOf(timer))
+  }
+
+  /** Whether the reaction leaves its node's state unchanged, and sets an added timer. */
+  #retries({ before, after }: Reaction, fired: number): boolean {
+    const { locals, cluster } = this.reactions
+    const waiting = cluster.timers.in(locals.timersOf(before)).filter((timer) => timer !== fired)
+    const isSetAnew = (timer: number): boolean => this.#isAdded(timer) && !waiting.includes(timer)
+    return locals.sameState(before, after) && cluster.timers.in(locals.timersOf(after)).some(isSetAnew)
+  }
+}

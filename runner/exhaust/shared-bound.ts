@@ -1,0 +1,66 @@
+/**
+ * Falls back to counting added timers against the bound on timeouts, where the search in which they are free does not finish. Every
+ * run within the shared bound is also a run of the free search, so a violation that either finds is real.
+ */
+import { hasEndlessTimer } from '../../explore/analyses/bounded/index.js'
+import type { SearchReport } from '../../explore/exhaustive/index.js'
+import { PROOF_STATES } from '../../explore/index.js'
+import { System } from '../../kernel/index.js'
+import { addedTimersOf } from '../../kernel/internal.js'
+import { loadWireTarget, type WireTarget } from '../loading/wire-target.js'
+import type { Answers } from '../workers/messages.js'
+import type { SearchRequest } from './plan.js'
+
+type Answer = Answers['exhaust']
+type Search = (target: WireTarget, request: SearchRequest) => Promise<Answer>
+
+/** The search with the shared bound comes first, since a limit on time or memory would leave no room for it. So it must be short. */
+const RESERVE_STATES = 1_000_000
+
+export async function searchWithFallback(target: WireTarget, request: SearchRequest, search: Search): Promise<Answer> {
+  const { protocol, options } = await loadWireTarget(target)
+  if (addedTimersOf(protocol.definition).length === 0) return search(target, request)
+  const system = new System(protocol, options)
+  if (system.freeTimers === undefined || system.cluster.budgets.timeout === Infinity) return search(target, request)
+  const shared = { ...target, faults: { ...target.faults, freeTimers: 0 } }
+  if (hasEndlessTimer(system)) {
+    const free = await search(target, limitedTo(PROOF_STATES, request))
+    return isCutShort(free.report) && free.report.end !== 'stop' ? combined(await search(shared, request), free) : free
+  }
+  // A search with a checkpoint is meant to be continued.
+  if (request.checkpoint !== undefined) return search(target, request)
+  const reserve = await search(shared, limitedTo(RESERVE_STATES, request))
+  const free = await search(target, request)
+  return isCutShort(free.report) && ['complete', 'violation'].includes(reserve.report.end)
+    ? combined(reserve, free)
+    : free
+}
+
+const limitedTo = (states: number, { limits, order, ...request }: SearchRequest): SearchRequest => ({
+  ...request,
+  limits: { ...limits, states: Math.min(states, limits.states ?? Infinity) },
+  order: order === 'depth-first' ? order : 'breadth-first',
+  checkpoint: undefined,
+  disk: undefined,
+})
+
+const isCutShort = ({ end, error }: SearchReport): boolean =>
+  error === undefined && !['complete', 'violation', 'reached'].includes(end)
+
+/** Keeps the violations and witnesses that only the free search found. */
+function combined(shared: Answer, free: Answer): Answer {
+  const findings = shared.report.findings.map((own, i) => {
+    const found = [own, free.report.findings[i]!]
+    return found.find(({ length }) => length !== undefined) ?? found.find(({ isStalled }) => isStalled) ?? own
+  })
+  const isFromFree = (name: string): boolean =>
+    findings.some((each, i) => each.property === name && each !== shared.report.findings[i])
+  return {
+    ...shared,
+    report: { ...shared.report, findings, freeTimerStates: free.report.distinct },
+    counterexamples: new Map([
+      ...shared.counterexamples,
+      ...[...free.counterexamples].filter(([name]) => isFromFree(name)),
+    ]),
+  }
+}
