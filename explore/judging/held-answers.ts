@@ -33,7 +33,7 @@ export function withChangeDetection<Answer>(
   system: System,
   property: AnyProperty,
   answerOf: (view: AnyView) => Answer,
-): (view: AnyView, state: State) => Answer | true {
+): (view: AnyView, state?: State) => Answer | true {
   if (!mayReadOutsideState(system, property) || !modelKind(system.cluster.protocol).exposesView) return answerOf
   const { name } = property
   const { reservations, rechecks } = system.cluster.guards
@@ -47,7 +47,8 @@ export function withChangeDetection<Answer>(
   return (view, state) => {
     const answer = answerOf(view)
     if (answer !== true) return stillHolds() ? answer : true
-    if (!firstHeldCalls.has(property)) firstHeldCalls.set(property, detachCall(answerOf, viewOf(system, state)))
+    if (state !== undefined && !firstHeldCalls.has(property))
+      firstHeldCalls.set(property, detachCall(answerOf, viewOf(system, state)))
     return true
   }
 }

@@ -163,7 +163,8 @@ export class Memoised<T> {
 
   constructor(
     readonly system: System,
-    readonly compute: (view: AnyView, state: State) => T,
+    /** Engines that keep their own memos call it without the state. */
+    readonly compute: (view: AnyView, state?: State) => T,
   ) {
     this.#cursor = { state: system.initial, onRead: () => {} }
     const view = viewAt(system, this.#cursor)
