@@ -83,11 +83,14 @@ export interface ExtendedVocabulary<V extends VocabularyShape, A> {
   rules: RulesOf<V> & object
 }
 
-/** Records are invariant in their fields. The first two parts fit helpers and named handlers; the last allows any `merge`. */
+/**
+ * Records are invariant in their fields, so the last two parts fit helpers and named handlers. The part with all fields is first,
+ * because the compiler infers an argument such as `Map()` only once, for the first overload of `set` or `merge`.
+ */
 type ExtendedState<S, Added> = keyof Added extends never
   ? S
   : S extends { toObject(): infer Fields extends object }
-    ? S & RecordOf<Extract<Added, object>> & RecordOf<Fields & Added>
+    ? RecordOf<Fields & Added> & S & RecordOf<Extract<Added, object>>
     : never
 
 /** The roles `R` with the state fields of the additions `A`. */

@@ -1,5 +1,5 @@
 /** Variants with additions, and named handlers: programs that must type-check, and slips that must not. */
-import { Record, type RecordOf, Set } from 'immutable'
+import { List, Map, Record, type RecordOf, Set } from 'immutable'
 import { type CoordinatorState, decide, twoPhaseCommit } from '../../models/two-phase-commit/model.js'
 import { always, type Property, suite } from '../../properties/index.js'
 import {
@@ -53,6 +53,31 @@ const mine = variant(twoPhaseCommit, 'mine', (original) => ({
           send(from, { type: 'vote', vote: 'yes', isReadOnly: true }),
           vocabularyOf(twoPhaseCommit).send(from, { type: 'ask' }),
         ),
+    },
+  },
+}))
+
+const withCollections = vocabularyOf(twoPhaseCommit, {
+  state: { coordinator: { rounds: Map<NodeId, number>(), queue: List<string>(), acked: Set<NodeId>() } },
+})
+withCollections.variant(twoPhaseCommit, 'emptied', (original) => ({
+  coordinator: {
+    receive: {
+      ask: (state) => withCollections.next(state.set('rounds', Map()).set('queue', List()).set('acked', Set())),
+      vote(state, message, context) {
+        const { filterEffects, mapTransitions, choose, next } = withCollections
+        const result = original.coordinator.receive.vote(state, message, context)
+        const quiet = filterEffects(result, ({ effect }) => effect !== 'send')
+        const reset = mapTransitions(quiet, (each) => next(each.state.merge({ rounds: Map() }), ...each.effects))
+        // @ts-expect-error a choice stays one
+        filterEffects(choose({ quiet }), () => true).state
+        // @ts-expect-error a Map of other values
+        state.set('rounds', Map<NodeId, string>())
+        return next(
+          reset.state.set('yes', Set()).update('rounds', (rounds) => rounds.set('a', 1)),
+          ...quiet.effects,
+        )
+      },
     },
   },
 }))

@@ -55,25 +55,29 @@ export interface ReuseWords<V extends VocabularyShape> {
   /** Returns the typed handlers of a role: `handlersOf(raft.definition.roles.server).receive.vote(state, vote, context)`. */
   handlersOf: <S>(role: RoleOf<unknown, never, S>) => OriginalRole<V, S>
   /** Rewrites a handler's result: its transition, or every transition of a `choose`. */
-  mapTransitions: <S>(
-    result: NextOrChoose<S>,
-    rewrite: (transition: TypedTransition<V, S>) => Transition<S>,
-  ) => NextOrChoose<S>
+  mapTransitions: {
+    <S>(result: Transition<S>, rewrite: (transition: TypedTransition<V, S>) => Transition<S>): TypedTransition<V, S>
+    <S>(result: NextOrChoose<S>, rewrite: (transition: TypedTransition<V, S>) => Transition<S>): NextOrChoose<S>
+  }
   /** Keeps the effects that pass a test: `filterEffects(result, ({ effect }) => effect !== 'set-timer')`. */
-  filterEffects: <S>(result: NextOrChoose<S>, keep: (effect: TypedEffect<V>) => boolean) => NextOrChoose<S>
+  filterEffects: {
+    <S>(result: Transition<S>, keep: (effect: TypedEffect<V>) => boolean): TypedTransition<V, S>
+    <S>(result: NextOrChoose<S>, keep: (effect: TypedEffect<V>) => boolean): NextOrChoose<S>
+  }
 }
 
 export function reuseWords<V extends VocabularyShape>(): ReuseWords<V> {
-  const mapTransitions: ReuseWords<V>['mapTransitions'] = (result, rewrite) => {
-    return result instanceof Choice
-      ? new Choice(result.options.map(([label, option]) => [label, rewrite(option as never)]))
+  type Rewrite = (transition: TypedTransition<V, unknown>) => Transition<unknown>
+  const mapTransitions = (result: NextOrChoose<unknown>, rewrite: Rewrite): NextOrChoose<unknown> =>
+    result instanceof Choice
+      ? new OriginalChoice(result.options.map(([label, option]) => [label, rewrite(option as never)]))
       : rewrite(result as never)
-  }
+  const filterEffects = (result: NextOrChoose<unknown>, keep: (effect: TypedEffect<V>) => boolean) =>
+    mapTransitions(result, ({ state, effects }) => new Transition(state, effects.filter(keep)))
   return {
     handlersOf: ({ definition }) => exposeRole(definition) as never,
-    mapTransitions,
-    filterEffects: (result, keep) =>
-      mapTransitions(result, ({ state, effects }) => new Transition(state, effects.filter(keep))),
+    mapTransitions: mapTransitions as ReuseWords<V>['mapTransitions'],
+    filterEffects: filterEffects as ReuseWords<V>['filterEffects'],
   }
 }
 
