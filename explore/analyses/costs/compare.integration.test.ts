@@ -69,6 +69,21 @@ test('moving a message to a timer saves nothing', () => {
   expect(compareCosts(reacting([setTimer('later')]), reacting([ack]), never)).toEqual([])
 })
 
+test('a run that has spent its timeouts saves nothing', () => {
+  const deferred = variant(twoPhaseCommit, 'deferred', (original) => ({
+    participant: {
+      receive: { prepare: (state) => next(state, setTimer('later')) },
+      timeout: {
+        later: (state, context) =>
+          original.participant.receive.prepare(state, { type: 'prepare', from: 'coordinator' }, context),
+      },
+    },
+  }))
+  const cut = { protocol: erased(deferred), options: { config: 'willing', faults: { timeout: 0 } } }
+  expect(measureRun(new System(cut.protocol, cut.options), 0)).toMatchObject({ isFinished: false, hasPending: true })
+  expect(compareCosts(cut, willing, never)).toEqual([])
+})
+
 test('two samples of one distribution do not differ, although their extremes do', () => {
   const options = Array.from({ length: 16 }, (_, count) => Array.from({ length: count }, () => ack))
   for (const shift of [3, 7, 11]) {

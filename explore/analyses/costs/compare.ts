@@ -75,15 +75,15 @@ function differences(own: readonly RunCost[], others: readonly RunCost[], outlyi
 function quantitiesOf(runs: readonly RunCost[]): Quantity[] {
   const names = [...new Set(runs.flatMap(({ operations }) => operations.map(({ f }) => f)))].sort()
   const delays = names.map((operation): Quantity => ({ operation, measure: 'delays' }))
-  if (!runs.every(({ isFinished }) => isFinished)) return delays
   // A timer may send for an operation what the other model sends at once, so only whole runs are comparable then.
   const counted = runs.some(({ hasBackgroundMessages }) => hasBackgroundMessages) ? [null] : names
   return [...delays, ...counted.map((operation): Quantity => ({ operation, measure: 'messages' }))]
 }
 
-/** Leaves out the runs in which no such operation succeeded. */
+/** Leaves out the runs that were cut short, which would look cheap, and those in which no such operation succeeded. */
 const valuesByRun = (runs: readonly RunCost[], { operation, measure }: Quantity): number[][] =>
   runs
+    .filter(({ isFinished, hasPending }) => isFinished || (measure === 'delays' && !hasPending))
     .map(({ messages, operations }) =>
       operation === null ? [messages] : operations.filter(({ f }) => f === operation).map((each) => each[measure]),
     )

@@ -3,7 +3,7 @@
  * arrive at the same time do so in any order. A timer fires only if no message can arrive, as if timeouts were long.
  */
 import seedrandom from 'seedrandom'
-import { clientOf, EVENT, kindOf, type System } from '../../../kernel/index.js'
+import { clientOf, EVENT, isQuiescent, kindOf, type System } from '../../../kernel/index.js'
 import { afterStep, type ChainedState, positionInFlight, stepsOfKinds, takeChained, withChainsOf } from './chains.js'
 
 export interface OperationCost {
@@ -20,8 +20,10 @@ export interface RunCost {
   readonly messages: number
   /** Whether a timer or a node's start sent a message, which belongs to no operation. */
   readonly hasBackgroundMessages: boolean
-  /** If not, the counts of messages are too low. */
+  /** Whether it became quiescent. If not, as when its timeouts are spent, the counts of messages are too low. */
   readonly isFinished: boolean
+  /** Whether an operation was left waiting. The slowest ones are then missing from `operations`. */
+  readonly hasPending: boolean
 }
 
 interface Operation {
@@ -68,7 +70,8 @@ export function measureRun(system: System, index: number): RunCost {
     }
   }
   const operations = [...delays].map(([{ f, messages }, delays]) => ({ f, delays, messages }))
-  return { operations, messages, hasBackgroundMessages, isFinished: steps < STEPS_MAX }
+  const isFinished = steps < STEPS_MAX && isQuiescent(system, now.state)
+  return { operations, messages, hasBackgroundMessages, isFinished, hasPending: pending.size > 0 }
 }
 
 function nextEvents(system: System, { state, messages }: ChainedState, prefersInvocation: boolean): number[] {
