@@ -52,6 +52,8 @@ export interface CheckInputs {
   readonly storesWitnesses?: boolean
   /** Whether another configuration already has a counterexample of this property, which should hold. */
   readonly isFoundElsewhere?: (property: string) => Promise<boolean>
+  /** Asks for the one further round that a quick check gives to a model which violates only lemmas. */
+  readonly claimLemmaRound?: () => Promise<boolean>
   /** Whether the report needs no trace of a violation that is found elsewhere. */
   readonly showsPropertyOnce?: boolean
   readonly shardFindings?: ShardFindings | undefined
@@ -86,6 +88,8 @@ export class CheckState implements PhaseContext {
   round: Round
   /** The number of rounds that have begun. */
   rounds = 0
+  /** The round that a quick check has added to look for the bug behind a violated lemma. */
+  lemmaRound: number | undefined
   /** Whether the last round has ended. */
   isClosing = false
 

@@ -57,6 +57,7 @@ export async function checkTargets(
   updateBeforeCheck([...saved.values()].flat())
   const progress = new ProgressCounter(planned.length, onProgress)
   const listed = checkPlan.groups.flatMap((group) => (isListedGroup(group, checkPlan) ? group.targets : []))
+  const hasLemmaRound = new Set<Target['suite']>()
   const entries: Entry[] = planned.map(({ target, plan }, position): Entry => {
     const advise = async <Found extends ViolationsSoFar>(found: Found, onCode?: (found: Found) => void) => {
       const { hasAdvice, hasCode } = selectDetails(found)
@@ -70,8 +71,15 @@ export async function checkTargets(
       queue
         .awaitTurn()
         .then(() => entries.some((other) => other.target !== target && showsViolation(other, target, property)))
+    const claimLemmaRound = async (): Promise<boolean> => {
+      await queue.awaitTurn()
+      const isSettled = hasLemmaRound.has(target.suite) || entries.some((other) => breaksContractOf(target, other))
+      hasLemmaRound.add(target.suite)
+      return !isSettled
+    }
     const inputs = {
       isFoundElsewhere,
+      claimLemmaRound,
       showsPropertyOnce: checkPlan.isTextOnly === true && listed.includes(target),
       // A stored run yields no trace. The catalogue is not being edited, and a merge must repeat the jobs of its shards.
       storesWitnesses: usesDatabase && plan.expectationsOnly === true && !checkPlan.isOverview && !shardFindings,
@@ -149,6 +157,9 @@ const showsViolation = ({ target, result }: Entry, { suite }: Target, property: 
   target.suite === suite &&
   result?.outcome.counterexamples.has(property) === true &&
   hasUnexpectedViolation(result.outcome.properties.filter(({ name }) => name === property))
+
+const breaksContractOf = ({ suite }: Target, { target, result }: Entry): boolean =>
+  target.suite === suite && target.caughtBy === null && breaksContract(result?.outcome.properties ?? [])
 
 const isUnfinished = ({ result }: Entry): boolean => result?.isFinished !== true
 

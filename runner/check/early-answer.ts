@@ -5,6 +5,7 @@ import { breaksContract, hasUnexpectedViolation } from './bail.js'
 import type { CheckState } from './check-state.js'
 import { lacksRuns } from './phases/runs.js'
 import { withdrawsPass } from './phases/unexercised.js'
+import { isUnprovedPass } from './proof.js'
 import type { CheckedProperty } from './result.js'
 import { summariseTarget, type TargetOutcome } from './target-outcome.js'
 
@@ -27,6 +28,13 @@ export function hasAnswer(state: CheckState, outcome: TargetOutcome): boolean {
   if (target.caughtBy === null && others.some((each) => staysUnknown(state, each))) return true
   const { verdict, asExpected } = summariseTarget(target, others)
   return asExpected === true && verdict !== 'unknown' && !lacksRuns(state) && !withdrawsPass(state)
+}
+
+/** A violated lemma is often the first sign of a bug that needs a few more steps. `--bail` ends at the lemma. */
+export function deservesLemmaRound({ plan, lemmaRound }: CheckState, outcome: TargetOutcome): boolean {
+  const { target, properties } = outcome
+  if (plan.bail || lemmaRound !== undefined || target.caughtBy !== null || breaksContract(properties)) return false
+  return hasUnexpectedViolation(properties) && properties.some((each) => !each.lemma && isUnprovedPass(outcome, each))
 }
 
 /** Whether no further work can make a promise pass: no reachable state tests it, or a complete search has left a stall open. */

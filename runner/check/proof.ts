@@ -68,7 +68,7 @@ export function isCutByViolation(outcome: TargetOutcome): boolean {
 export const isPassCutShort = (outcome: TargetOutcome, property: CheckedProperty): boolean =>
   (outcome.isCutShort === true || hasViolationEndedSearches(outcome)) && isUnprovedPass(outcome, property)
 
-const isUnprovedPass = (outcome: TargetOutcome, property: CheckedProperty): boolean =>
+export const isUnprovedPass = (outcome: TargetOutcome, property: CheckedProperty): boolean =>
   property.verdict === 'valid' && !isReachability(property) && !isPassProved(outcome, property)
 
 function hasViolationEndedSearches({ properties, target, isCutByOtherConfig }: TargetOutcome): boolean {

@@ -9,7 +9,7 @@ import { announceFinding } from '../platform/activity/index.js'
 import { isHarmlessBug } from '../summary/index.js'
 import { BAIL, hasUnexpectedViolation } from './bail.js'
 import { type CheckInputs, CheckState } from './check-state.js'
-import { hasAnswer, isBeyondQuick } from './early-answer.js'
+import { deservesLemmaRound, hasAnswer, isBeyondQuick } from './early-answer.js'
 import { type CheckPhases, checkPhases } from './phases/index.js'
 import { lacksRuns, searchesAssertions } from './phases/runs.js'
 import { withdrawsPass } from './phases/unexercised.js'
@@ -97,7 +97,11 @@ export class TargetCheck {
     const isSettled = isSafetySettled(outcome) && (target.notSampled ?? []).every(isLivenessSettled)
     if (this.inputs.stop.reason() !== undefined && !isCaught(outcome) && !isSettled) work.isCutShort = true
     const isDone = round.isLast || needsNoMoreWork(state, outcome)
-    if (!isDone && state.plan.quick !== undefined && hasAnswer(state, outcome)) work.hasEndedQuickly = true
+    if (!isDone && state.plan.quick !== undefined && hasAnswer(state, outcome)) {
+      if (deservesLemmaRound(state, outcome) && (await this.inputs.claimLemmaRound?.()))
+        state.lemmaRound = state.rounds + 1
+      else work.hasEndedQuickly = true
+    }
     const isSpent = isDone || work.hasEndedQuickly === true
     const hasBailed = state.plan.bail === true && (state.isAnswered || hasUnexpectedViolation(outcome.properties))
     // A violation that only the last phases found has cut nothing short.
@@ -126,6 +130,7 @@ function extraRoundNotice(state: CheckState): string {
     if (verdict !== 'unknown') return []
     return isReachability({ kind }) ? `a run that reaches ${title}` : `a verdict on ${title}`
   })
+  if (state.lemmaRound === rounds) goals.push('a violation of the contract, since a lemma is violated')
   if (withdrawsPass(state)) goals.push('what the model declares and no run has exercised')
   const work = goals.length === 0 ? 'makes the runs that a pass needs' : `looks for ${shownNames(goals)}`
   return `progress: round ${rounds} of ${target.name} (${configName(target)}) goes beyond --quick, and ${work}`

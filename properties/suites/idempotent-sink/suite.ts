@@ -62,6 +62,7 @@ const atLeastOnce = finallyHolds<View>('every order takes effect', none(missingO
 })
 
 const nothingLost = always<View>('no order is lost', none(lostOrders), {
+  title: 'an order behind the committed offset is written, or on its way to the sink',
   only: hasOrders,
   explain: (view) => [
     `${lostOrders(view).join(' and ')} is not in any table, and is no longer held by the consumer or in flight.`,

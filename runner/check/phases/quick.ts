@@ -1,4 +1,5 @@
 /** A round beyond `--quick` looks for one missing result. If its runs or its bounded search find that, it needs no deeper search. */
+import { breaksContract } from '../bail.js'
 import type { CheckPhase } from '../check-state.js'
 import { hasAnswer, isBeyondQuick } from '../early-answer.js'
 
@@ -6,6 +7,7 @@ import { hasAnswer, isBeyondQuick } from '../early-answer.js'
 export const shortenExtraRound: CheckPhase = {
   async run(state) {
     const { guided, isLast } = state.round
+    if (state.lemmaRound === state.rounds && !breaksContract(state.verdicts())) return
     if (!isBeyondQuick(state) || isLast || guided?.isRequested || !hasAnswer(state, state.outcome())) return
     state.round = { ...state.round, hasLateRuns: false, guided: guided && { ...guided, steps: 0 } }
   },
