@@ -100,14 +100,20 @@ export function openCheckpointStore(
   return { offer, ...saved }
 }
 
-/** The names of the properties that a folder's checkpoint was searching, or `undefined` if it has no readable header. */
-export function checkpointProperties(folder: string): readonly string[] | undefined {
+interface SavedSearch {
+  readonly config?: string | object
+  /** Their names. */
+  readonly properties?: readonly string[]
+}
+
+/** What a folder's checkpoint was searching, or `undefined` if it has no readable header. */
+export function savedSearchIn(folder: string): SavedSearch | undefined {
   const file = join(folder, CHECKPOINT_FILE)
   if (!existsSync(file)) return undefined
   const descriptor = openSync(file, 'r')
   try {
     const header = readHeader(descriptor)?.value
-    return header?.format === FORMAT ? (JSON.parse(header.search) as { properties?: string[] }).properties : undefined
+    return header?.format === FORMAT ? (JSON.parse(header.search) as SavedSearch) : undefined
   } finally {
     closeSync(descriptor)
   }

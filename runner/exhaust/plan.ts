@@ -69,7 +69,7 @@ const needsExplicit = (flags: ExhaustFlags): boolean => inapplicableOptions(EXHA
 export async function searchPlan(word: string, given: ExhaustFlags): Promise<SearchPlan> {
   const flags = given.show === undefined ? given : { ...given, property: given.show }
   if (flags.out !== undefined) expectWritableFolder(flags.out)
-  const target = await namedTarget(word, 'exhaust', { ...flags, exhaustive: true })
+  const target = await searchedTarget(word, flags)
   const shown = flags.show === undefined ? undefined : target.properties[0]
   if (shown !== undefined && !isReachability(shown))
     throw new UsageError(
@@ -81,6 +81,17 @@ export async function searchPlan(word: string, given: ExhaustFlags): Promise<Sea
   const added = await propertiesAddedSinceCheckpoint({ ...target, properties: searched }, flags)
   const properties = searched.filter((property) => !added.includes(property))
   return { ...planTargetSearch({ ...target, properties }, flags, shown?.name), notInCheckpoint: added, leftToCheck }
+}
+
+/** Earlier releases searched the first configuration of a variant by default, and the same command resumes their checkpoints. */
+async function searchedTarget(word: string, flags: ExhaustFlags): Promise<Target> {
+  const target = await namedTarget(word, 'exhaust', { ...flags, exhaustive: true })
+  const { resume, checkpoint, config } = flags
+  if (!resume || checkpoint === undefined || config !== undefined || target.inheritedScopes === undefined) return target
+  const saved = (await import('./checkpoints.js')).savedSearchIn(checkpoint)?.config
+  const [first] = Object.keys(target.protocol.definition.configs)
+  if (first === undefined || saved !== first || target.config === first) return target
+  return namedTarget(word, 'exhaust', { ...flags, config: first, exhaustive: true })
 }
 
 function propertiesLeftToCheck(
@@ -100,8 +111,8 @@ function propertiesLeftToCheck(
  */
 async function propertiesAddedSinceCheckpoint(target: Target, flags: ExhaustFlags): Promise<Target['properties']> {
   if (!flags.resume || flags.checkpoint === undefined) return []
-  const { checkpointProperties } = await import('./checkpoints.js')
-  const saved = checkpointProperties(flags.checkpoint) ?? []
+  const { savedSearchIn } = await import('./checkpoints.js')
+  const saved = savedSearchIn(flags.checkpoint)?.properties ?? []
   // A single property is the selection of `--property`, which has to be repeated.
   const isSubset = saved.length > 1 && saved.every((name) => target.properties.some((each) => each.name === name))
   const added = target.properties.filter(({ name }) => !saved.includes(name))

@@ -28,6 +28,7 @@ import { currentEnvironment } from '../platform/environment.js'
 import { UsageError, unknownName } from '../platform/errors.js'
 import { registerCopies } from './copies.js'
 import { findByName, listCommand, type ProtocolReference, protocolIn } from './find-protocol.js'
+import { inheritedScopesOf } from './inherited-scopes.js'
 import { loadSuites } from './load-model.js'
 import { parseModelSpecifier } from './model-specifier.js'
 import { isSelectedByName, resolveTitle, selectedNames, selectorFor } from './property-selection.js'
@@ -49,9 +50,14 @@ export interface Target {
   readonly caughtBy: string | null
   /** Present if the suite declares this configuration for exhaustive search. */
   readonly exhaustive?: Exhaustive
+  /** In `exhaust`, the scopes of a variant's base, if its suite declares none. */
+  readonly inheritedScopes?: readonly Exhaustive[]
   /** Operations that replace the protocol's workload. */
   readonly workload?: WorkloadJson
 }
+
+export const scopesOf = ({ suite, inheritedScopes }: Target): readonly Exhaustive[] =>
+  inheritedScopes ?? suite.exhaustive ?? []
 
 export const configName = ({ config, exhaustive }: Pick<Target, 'config' | 'exhaustive'>): string =>
   exhaustive?.name ?? textOrJson(config)
@@ -150,7 +156,11 @@ export async function namedTarget(word: string, command: string, options: Target
       `expected one suite in ${word}, got ${shownNames(names)} (choose: faultline ${command} ${word}/${names[0]})`,
     )
   }
-  return chosenTarget(only, suites, options)
+  const suite = suites.get(only.suite)!
+  const inherits = command === 'exhaust' && only.variant === null
+  const inheritedScopes = inherits ? await inheritedScopesOf(suite, [...suites.values()]) : []
+  if (inheritedScopes.length === 0) return chosenTarget(only, suites, options)
+  return { ...chosenTarget(only, suites, options, inheritedScopes), inheritedScopes }
 }
 
 /**
@@ -216,17 +226,21 @@ function chosenTarget(
   reference: ProtocolReference,
   suites: ReadonlyMap<string, Suite>,
   options: TargetOptions,
+  inherited?: readonly Exhaustive[],
 ): Target {
   const { variant } = reference
   const suite = suites.get(reference.suite)!
   const protocol = protocolIn(suites, reference)
   const checked = options.prefersCheckedConfig ? checkedConfig(reference, suite, options) : undefined
   if (checked !== undefined) return makeTarget(reference, suite, protocol, checked, options)
-  const known = options.exhaustive === true ? exhaustiveConfigsOf(suite, variant) : { own: [], others: [] }
+  const known = options.exhaustive === true ? exhaustiveConfigsOf(suite, variant, inherited) : { own: [], others: [] }
   const chosen =
     options.config === undefined
       ? known.own.find((candidate) => checksProperty(suite, candidate, options.property))
       : [...known.own, ...known.others].find(({ name }) => options.config === name)
+  // A variant's configuration is searched in one way, whether or not its base declares it as a scope.
+  if (inherited !== undefined && chosen !== undefined && chosen.name === chosen.config)
+    return makeTarget(reference, suite, protocol, chosen.config, options)
   if (chosen !== undefined)
     return makeTarget(reference, suite, protocol, exhaustiveSystem(protocol, chosen).config, options, chosen)
   const more = [...known.own, ...known.others].map(({ name }) => name)
@@ -250,9 +264,9 @@ function checkedConfig(
  * Returns the target's own exhaustive configurations. For a planted bug, `others` are the protocol's, without their
  * recorded counts.
  */
-function exhaustiveConfigsOf(suite: Suite, variant: string | null) {
+function exhaustiveConfigsOf(suite: Suite, variant: string | null, inherited?: readonly Exhaustive[]) {
   // A suite may come from an older copy of Faultline.
-  const all = suite.exhaustive ?? []
+  const all = inherited ?? suite.exhaustive ?? []
   if (variant === null) return { own: all, others: [] }
   const own = suite.variants.find(({ protocol }) => protocol.variant === variant)?.exhaustive ?? []
   return { own, others: all.map(({ found: _, ...rest }) => rest) }

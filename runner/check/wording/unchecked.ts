@@ -7,7 +7,7 @@ import { type BudgetName, buildCluster, type Cluster } from '../../../kernel/sys
 import { propertiesFor } from '../../../properties/index.js'
 import { count } from '../../../traces/render/index.js'
 import type { FaultBudgets } from '../../loading/fault-budgets.js'
-import { configName, type Target } from '../../loading/targets.js'
+import { configName, scopesOf, type Target } from '../../loading/targets.js'
 import { commandForTarget } from './commands.js'
 import { faultKindsText } from './faults-text.js'
 
@@ -57,7 +57,9 @@ export function findUnchecked(
   const named = after(configName(target), all).filter(
     (config) => !bare.includes(config) && !checked.some((each) => each.target.config === config),
   )
-  const declared = (target.suite.exhaustive ?? []).filter(({ large }) => !large).map(({ name }) => name)
+  const declared = scopesOf(target)
+    .filter(({ large }) => !large)
+    .map(({ name }) => name)
   const others = target.exhaustive === undefined ? named : after(configName(target), declared)
   const kinds = suggestedFaults(checked).filter((kind) => !failing.has(kind))
   const allowed = kinds.filter((kind) => allowsFault(target, kind))

@@ -1,0 +1,34 @@
+/** Gives a variant the scopes that its base declares for `exhaust`, since its first configuration is often too large for a proof. */
+import { isLiveness, isReachability } from '../../kernel/base/property-kinds/index.js'
+import { type AnyProtocol, isShipped } from '../../kernel/index.js'
+import { baseOf } from '../../kernel/internal.js'
+import type { AnyProperty, Suite } from '../../properties/index.js'
+import type { Exhaustive } from '../../properties/internal.js'
+import { shippedSuite } from './shipped.js'
+
+/** Returns none if the suite declares its own. The base's suite is one of `suites`, or a shipped one. */
+export async function inheritedScopesOf(suite: Suite, suites: readonly Suite[]): Promise<Exhaustive[]> {
+  const { variant, definition } = suite.protocol
+  const base = variant === null || suite.exhaustive?.length ? undefined : await declaringSuite(suite.protocol, suites)
+  if (base === undefined) return []
+  const added = suite.properties.filter(({ name }) => !base.properties.some((each) => each.name === name))
+  return base.exhaustive.flatMap(({ found: _, ...scope }): Exhaustive[] => {
+    const { name, config, without = [] } = scope
+    if (!Object.hasOwn(definition.configs, config)) return []
+    // The name of a configuration keeps meaning that configuration, with all its properties.
+    if (Object.hasOwn(definition.configs, name)) return without.length === 0 ? [scope] : []
+    // The scope was made small without regard to the variant's own properties.
+    const lacksLiveness = base.properties.some((each) => isLiveness(each) && without.includes(each.name))
+    const isUnfit = (property: AnyProperty): boolean =>
+      isReachability(property) || (lacksLiveness && isLiveness(property))
+    return [{ ...scope, without: [...without, ...added.filter(isUnfit).map((each) => each.name)] }]
+  })
+}
+
+async function declaringSuite(protocol: AnyProtocol, suites: readonly Suite[]): Promise<Suite | undefined> {
+  const base = baseOf(protocol)
+  if (base === undefined) return undefined
+  const candidates = isShipped(base) ? [...suites, await shippedSuite(base.name)] : suites
+  const own = candidates.find((each) => each?.protocol.definition === base.definition && each.exhaustive?.length)
+  return own ?? (base.variant === null ? undefined : declaringSuite(base, suites))
+}
