@@ -5,14 +5,17 @@ import { CHECK_OPTIONS, type CheckFlags, runCheck } from '../runner/check/index.
 import { createModelPool } from '../runner/model-worker/index.js'
 import { withDefaults } from '../runner/options/index.js'
 import { withEnvironment } from '../runner/platform/index.js'
-import { summaryHeadline } from '../runner/summary/index.js'
+import { type RunSummary, summaryHeadline } from '../runner/summary/index.js'
 
-export function lastLineOf(suite: Suite, given: Partial<CheckFlags> = {}): Promise<string> {
+export const lastLineOf = async (suite: Suite, given: Partial<CheckFlags> = {}): Promise<string> =>
+  summaryHeadline(await summaryFor(suite, given)).title
+
+export function summaryFor(suite: Suite, given: Partial<CheckFlags>): Promise<RunSummary> {
   const flags = withDefaults(CHECK_OPTIONS, { database: false, ...given })
   return withEnvironment({ inProcess: true, inMemory: { suite, file: null } }, () =>
     createModelPool(1).use(async (pool) => {
       const { summary } = await runCheck([protocolName(suite.protocol)], flags, pool)
-      return summaryHeadline(summary).title
+      return summary
     }),
   )
 }

@@ -82,6 +82,7 @@ export const SUBLAYERS = {
   'explore/verdicts': ['unexercised', 'inherited', 'ledger'],
   'explore/analyses': [
     'costs',
+    'differences',
     'cap',
     'bounded',
     'advice',

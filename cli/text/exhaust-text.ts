@@ -14,11 +14,13 @@ import { modelKind } from '../../kernel/index.js'
 import {
   assumptionPhrases,
   budgetsText,
+  commandForTarget,
   constraintQualifier,
   coveredBudgets,
   findUnchecked,
   livenessGaps,
   livenessPassText,
+  type NextStep,
 } from '../../runner/check/wording/index.js'
 import { hasRunLater, laterStatesText } from '../../runner/deadlines/index.js'
 import {
@@ -93,7 +95,7 @@ export function exhaustText(
 /** Without `advises`, as below a counterexample, where the next step is to fix it, only the limits of the verdicts are stated. */
 function searchExtent(
   outcome: ExhaustOutcome,
-  { faults, failingFaults, unreached, isResumable, argv }: ExhaustContext,
+  { faults, failingFaults, unreached, isResumable, argv, effectiveScope }: ExhaustContext,
   style: Style,
   advises: boolean,
 ): Extent {
@@ -121,7 +123,7 @@ function searchExtent(
     assumes: [assumptionPhrases([searchAssumptions(outcome)]).join('; ')],
     checked,
     notChecked: [gaps.join('; '), ...neverRan],
-    next: resume ?? stepsThatCheck(settings),
+    next: resume ?? [...proofOfChange(target, effectiveScope), ...stepsThatCheck(settings)],
   }
 }
 
@@ -131,6 +133,9 @@ const freeTimerGaps = ({ freeTimerStates: states }: NonNullable<ExhaustOutcome['
     : [
         `added timers beyond the bound on timeouts, except in the first ${count(states, 'state')} of a search that did not finish`,
       ]
+
+const proofOfChange = (target: Target, config: string | undefined): NextStep[] =>
+  config === undefined ? [] : [{ purpose: 'test the change', command: commandForTarget('exhaust', target, { config }) }]
 
 /** Describes the verdict of a property. */
 export const exhaustVerdictText = (property: Property, outcome: ExhaustOutcome): string =>

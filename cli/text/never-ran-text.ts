@@ -3,7 +3,7 @@ import type { UnreachedLines } from '../../explore/analyses/causes/index.js'
 import { modelKind } from '../../kernel/index.js'
 import type { LineCoverage, WithUnreached } from '../../runner/causes/index.js'
 import type { CheckContext, TargetOutcome } from '../../runner/check/index.js'
-import type { Target } from '../../runner/loading/index.js'
+import { changedBaseOf, type Target } from '../../runner/loading/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import { escapeInvisible } from '../../traces/render/index.js'
 import { LABEL_COLUMNS } from './extent-text.js'
@@ -46,13 +46,22 @@ export function neverRanLine(
       `Not measured${where}: which lines never ran (--verbose says why).`,
     ]
   const { hadEffect } = modelKind(target.protocol).terms
-  const ranges = lines.map((each, i) => rangeText(each, each.file !== lines[i - 1]?.file))
+  const [edited, ranges] = [lines.filter(({ isEdited }) => isEdited), lines.filter(({ isEdited }) => !isEdited)]
   // An action that changes nothing has still run, so it does not belong in a list of lines.
-  const labelled = new Map([[hadEffect, handlers]])
-  labelled.set('ran', [...(labelled.get('ran') ?? []), ...ranges])
+  const inherited = inheritedAmong(handlers, target)
+  const labelled = new Map([[hadEffect, handlers.filter((name) => !inherited.includes(name))]])
+  labelled.set('ran', [...rangeTexts(edited), ...(labelled.get('ran') ?? []), ...rangeTexts(ranges), ...inherited])
   return [...labelled].flatMap(([label, names]) =>
     listLines(label + where, names, lines.length === 0 ? 1 : LINES_MAX, style),
   )
+}
+
+/** The handlers that a variant shares with its base. They come last, so that they cannot crowd out the user's code. */
+function inheritedAmong(handlers: readonly string[], { suite, protocol }: Target): string[] {
+  const base = changedBaseOf(suite)
+  if (base === undefined) return []
+  const [own, others] = [protocol, base].map((each) => modelKind(each).functions(each, {}))
+  return handlers.filter((name) => own!.get(name) === others!.get(name))
 }
 
 function listLines(label: string, names: readonly string[], linesMax: number, style: Style): string[] {
@@ -65,6 +74,9 @@ function listLines(label: string, names: readonly string[], linesMax: number, st
   while (!isVerbose() && shown > 1 && linesOf(shown).length > linesMax) shown--
   return names.length === 0 ? [] : linesOf(shown)
 }
+
+const rangeTexts = (lines: readonly UnreachedLines[]): string[] =>
+  lines.map((each, i) => rangeText(each, each.file !== lines[i - 1]?.file))
 
 const rangeText = ({ file, first, last, isPartial }: UnreachedLines, namesFile: boolean): string =>
   `${isPartial ? 'part of ' : ''}${namesFile ? `${file}:` : ''}${first}${last === first ? '' : `-${last}`}`

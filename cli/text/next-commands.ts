@@ -35,8 +35,17 @@ export function nextSteps(
   context: CheckContext,
   undrawn: readonly TargetOutcome[],
 ): NextStep[] {
+  // If the change took effect somewhere, more work is best spent there.
+  const isIdle = (outcome: TargetOutcome): boolean =>
+    outcome.changeEffect?.difference === 'none' &&
+    configs.some(
+      ({ target, changeEffect }) => target.suite === outcome.target.suite && changeEffect?.difference === 'steps',
+    )
   const first = (stepOf: typeof proofStep): NextStep[] =>
-    configs.flatMap((each) => stepOf(each, context) ?? []).slice(0, 1)
+    configs
+      .filter((each) => stepOf === effortStep || !isIdle(each))
+      .flatMap((each) => stepOf(each, context) ?? [])
+      .slice(0, 1)
   const wider = stepsThatCheck(settings)
   const repetitions = (isVerbose() ? configs : []).flatMap((outcome) =>
     provedScopesOf(outcome).map((scope) => ({

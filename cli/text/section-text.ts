@@ -57,6 +57,12 @@ const CUT_SHORT = 'cut short'
 
 const hasCutPass = (outcome: TargetOutcome): boolean => outcome.properties.some((each) => isPassCutShort(outcome, each))
 
+/** Marks a proof that says nothing about the change to a model. */
+const asBaseText = (outcome: TargetOutcome): string =>
+  outcome.changeEffect?.difference === 'none' && passesOf(outcome).some((each) => isPassProved(outcome, each))
+    ? ', where no step differs from the base'
+    : ''
+
 /** The words that a configuration shares with others, if it needs no line of its own. */
 function foldedText(row: Row): string | undefined {
   const { outcome } = row
@@ -66,10 +72,10 @@ function foldedText(row: Row): string | undefined {
     outcome.properties.some((each) => each.verdict !== 'valid' || isKnown(each))
   )
     return undefined
-  if (areAllPassesProved(outcome)) return 'proved'
+  if (areAllPassesProved(outcome)) return `proved${asBaseText(outcome)}`
   if (hasCutPass(outcome)) return CUT_SHORT
   return passesOf(outcome).some((each) => isPassProved(outcome, each))
-    ? 'passed, with some properties proved'
+    ? `passed, with some properties proved${asBaseText(outcome)}`
     : 'passed'
 }
 
@@ -254,7 +260,7 @@ function passedTexts(outcome: TargetOutcome): string[] {
     [passes.length === 0 ? reached : 0, 'reached'],
   ]
   const parts = counts.filter(([n]) => n > 0).map(([n, text], i) => `${i === 0 ? count(n, 'property') : n} ${text}`)
-  return parts.length === 0 ? [] : [parts.join(', ')]
+  return parts.length === 0 ? [] : [parts.join(', ') + asBaseText(outcome)]
 }
 
 /** Levels are summarised by the strongest that holds. */

@@ -1,6 +1,12 @@
 /** The last lines of `check` and `exhaust`, which state the exit code in words. */
 
-import { type RunSummary, statusVerdict, summaryHeadline, waiverAdvice } from '../../runner/summary/index.js'
+import {
+  isEarlyForWaiver,
+  type RunSummary,
+  statusVerdict,
+  summaryHeadline,
+  waiverAdvice,
+} from '../../runner/summary/index.js'
 import { escapeInvisible } from '../../traces/render/index.js'
 import type { Style } from './style.js'
 import { wrapped } from './wrap.js'
@@ -13,7 +19,7 @@ export function closingText(summary: RunSummary, style: Style, advice: readonly 
   )
   // Code is not wrapped, so that it can be pasted.
   const waivers = (summary.onlyLemmas?.waivers ?? []).flatMap((waiver) => [
-    ...wrapped(escapeInvisible(waiverAdvice(waiver)), style, 0),
+    ...wrapped(escapeInvisible(waiverAdvice(waiver, isEarlyForWaiver(summary))), style, 0),
     '',
     ...waiver.code.split('\n').map((line) => `  ${escapeInvisible(line)}`),
     '',

@@ -49,7 +49,7 @@ export class LineWatch {
       if (isDeferred(job)) this.#deferred.push(job)
       else this.#answers.push({ job, reached: (answer as WithReached).reached })
     }
-    pool.watchLines(listener, (job) => !isDeferred(job))
+    pool.watch('watchesLines', { onAnswer: listener, isSelected: (job) => !isDeferred(job) })
   }
 
   /**

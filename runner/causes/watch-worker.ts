@@ -9,6 +9,7 @@ import {
   unreachedLines,
 } from '../../explore/analyses/causes/index.js'
 import type { AnyProtocol } from '../../kernel/index.js'
+import { isEditedCopy, shippedSourceOf } from '../loading/copies.js'
 import type { ProtocolReference } from '../loading/find-protocol.js'
 import { logVerbose } from '../platform/verbose.js'
 import type { JobAnswer } from '../workers/executor.js'
@@ -74,5 +75,18 @@ export async function findUnreached(reference: ProtocolReference, reached: Reach
   const files = copy === undefined ? [] : filesOf(copy.probes)
   if (copy === undefined || files.some(({ digest }) => !Object.hasOwn(reached, digest))) return []
   const ids = files.flatMap(({ digest, first }) => reached[digest]!.map((index) => first + index))
-  return unreachedLines(copy.probes, new Set(ids), copy.loaded, terminalNamer(model))
+  const nameOf = terminalNamer(model)
+  const lines = unreachedLines(copy.probes, new Set(ids), copy.loaded, nameOf)
+  if (!isEditedCopy(model.suite)) return lines
+  const edited = new Map(copy.probes.sources.map(({ file, text = '' }) => [nameOf(file), editedLinesOf(file, text)]))
+  const isEdited = ({ file, first, last }: UnreachedLines): boolean =>
+    edited.get(file)?.some((line) => line >= first && line <= last) === true
+  return lines.map((each) => (isEdited(each) ? { ...each, isEdited: true } : each))
+}
+
+/** The numbers of the lines that the shipped file lacks. */
+function editedLinesOf(file: string, text: string): number[] {
+  const linesOf = (source: string): string[] => source.split('\n').map((line) => line.trim())
+  const shipped = new Set(linesOf(shippedSourceOf(file)?.text ?? ''))
+  return linesOf(text).flatMap((line, i) => (shipped.has(line) ? [] : i + 1))
 }

@@ -1,2 +1,5 @@
-/** What a variant or an edited copy gained and cost, compared with its base. */
+/** Whether the change of a variant or an edited copy took effect, and what it gained and cost. */
+export { isJudgingJob, withComparedSteps } from './compared-steps.js'
+export { EffectWatch } from './effect-watch.js'
+export { findEffectiveScope } from './effective-scope.js'
 export { answerChange, measureChange } from './measure.js'

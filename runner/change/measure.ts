@@ -1,20 +1,11 @@
 /** The job that finds what a change to a model gained and cost, for `check` and `exhaust`. */
 import { compareCosts } from '../../explore/analyses/costs/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
-import { BaseModel, isViolatedByBase, runsRealCode } from '../../explore/verdicts/inherited/index.js'
+import { BaseModel, isViolatedByBase } from '../../explore/verdicts/inherited/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
-import {
-  type AnyProtocol,
-  catchModelError,
-  isShipped,
-  ModelError,
-  modelKind,
-  protocolName,
-  System,
-} from '../../kernel/index.js'
-import { baseOf } from '../../kernel/internal.js'
-import type { Suite } from '../../properties/index.js'
-import { baseOfProperty, hasSameCode, originalOfCopy } from '../../properties/kinds/origin/index.js'
+import { catchModelError, ModelError, modelKind, protocolName, System } from '../../kernel/index.js'
+import { baseOfProperty } from '../../properties/kinds/origin/index.js'
+import { changedBaseOf } from '../loading/changed-base.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
 import type { Target } from '../loading/targets.js'
 import { loadWireTarget, type WireTarget, wireTarget } from '../loading/wire-target.js'
@@ -34,16 +25,6 @@ declare module '../workers/messages.js' {
   interface Answers {
     change: ChangeOutput
   }
-}
-
-/** The model that the suite's author changed. A variant of a variant is one change to the protocol below both. */
-function changedBaseOf(suite: Suite): AnyProtocol | undefined {
-  const { protocol, copiedFrom } = suite
-  if (runsRealCode(protocol) || (protocol.variant === null && isShipped(protocol))) return undefined
-  if (copiedFrom !== undefined) return originalOfCopy(suite)?.protocol
-  let base = baseOf(protocol)
-  while (base !== undefined && base.variant !== null) base = baseOf(base)
-  return base === undefined || hasSameCode(base, protocol) ? undefined : base
 }
 
 interface ChangeRequest {

@@ -10,3 +10,16 @@ export interface ChangeOutput {
   /** The costs that differ in sampled runs without faults. */
   readonly costs: readonly CostDifference[]
 }
+
+/** Whether the change of a variant or an edited copy took effect in one configuration. It never affects a verdict. */
+export interface ChangeEffect {
+  /** The protocol that was changed. */
+  readonly base: string
+  /**
+   * `steps`: a step of the runs or searches differed from the base's. `settings`: none did, but the configuration is new or
+   * edited. `none`: only the base's behaviour was tested. `unknown`: no difference was seen, but not every step was compared.
+   */
+  readonly difference: 'steps' | 'settings' | 'none' | 'unknown'
+  /** Whether a search saw every state, so that more effort would find no other difference. */
+  readonly complete: boolean
+}

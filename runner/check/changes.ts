@@ -1,12 +1,32 @@
-/** Adds what each changed model gained and cost to the outcomes of a check. */
-import { measureChange } from '../change/index.js'
+/** Adds to the outcomes of a check whether each change to a model took effect, and what it gained and cost. */
+import { type EffectWatch, measureChange } from '../change/index.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
-import { hasUnexpectedViolation } from './bail.js'
+import { hasUnexpectedViolation, isSkippedByBail } from './bail.js'
 import { plannedTargets } from './check-targets.js'
 import type { CheckPlan } from './plan.js'
 import { isPassProved, proofConditionOf } from './proof.js'
 import type { TargetOutcome } from './target-outcome.js'
+
+/** Leaves out the targets that failed or that `--bail` ended, whose abandoned jobs depend on the number of workers. */
+export function withEffects(
+  effects: EffectWatch,
+  checkPlan: CheckPlan,
+  outcomes: readonly TargetOutcome[],
+): TargetOutcome[] {
+  const planned = plannedTargets(checkPlan)
+  return outcomes.map((outcome, position) => {
+    const { target, properties, error, runs, searched, interrupted, isCutShort, direct } = outcome
+    if (error !== undefined || hasUnexpectedViolation(properties) || properties.some(isSkippedByBail)) return outcome
+    const effect = effects.effectOf(target, {
+      runsEnd: planned[position]!.plan.start + runs,
+      isComplete: searched?.requested.isComplete === true,
+      // If a direct run diverges, the code as written takes steps that no search has seen.
+      hasGaps: interrupted !== undefined || isCutShort === true || Boolean(direct?.divergent.length),
+    })
+    return effect.changeEffect ? { ...outcome, ...effect, differingScopes: effects.differingScopesOf(target) } : outcome
+  })
+}
 
 /** Leaves out the suites that have failed, since it does not matter how fast a wrong design is. */
 export function withChanges(

@@ -120,6 +120,7 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
     }),
     ...unexercisedJson(outcome),
     ...(outcome.change && { change: outcome.change }),
+    ...(outcome.changeEffect && { changeEffect: outcome.changeEffect }),
     ...searchJson(outcome, context),
     ...(outcome.guided && { guided: outcome.guided }),
     ...(strongest === undefined ? {} : { [STRONGEST_LEVEL_FIELDS[strongest.lattice]]: strongest.levels }),

@@ -8,7 +8,7 @@ import type { CoverageReport, PropertyVerdict } from '../../explore/index.js'
 import type { Unexercised } from '../../explore/verdicts/unexercised/index.js'
 import type { ModelWarning } from '../../kernel/guards/index.js'
 import type { Trace } from '../../traces/index.js'
-import type { ChangeOutput } from '../change/result.js'
+import type { ChangeEffect, ChangeOutput } from '../change/result.js'
 import type { LassoLengths } from '../counterexamples/result.js'
 import type { CheckFileOutput } from '../loading/project-result.js'
 import type { Assumption } from '../summary/assumptions.js'
@@ -93,6 +93,8 @@ export interface TargetOutput {
   readonly beyondBounds?: BeyondBoundsOutput
   /** What a variant or an edited copy gained and cost. Absent if it has failed, or nothing was found to differ. */
   readonly change?: ChangeOutput
+  /** For a variant or an edited copy without an unexpected violation: whether its change took effect. */
+  readonly changeEffect?: ChangeEffect
   /** An error that occurred after a violation had been found. Properties that it left open are `unknown`. */
   readonly error?: string
   /** The bounded safety search that follows the runs. */

@@ -1,5 +1,6 @@
 /** The implementation of `check` that the command line, the library and the Vitest adapter share. */
 
+import { EffectWatch } from '../change/index.js'
 import { traceSaver } from '../counterexamples/save-traces.js'
 import type { RunProgress } from '../options/types.js'
 import type { RunSummary } from '../summary/index.js'
@@ -7,7 +8,7 @@ import type { WorkerPool } from '../workers/pool.js'
 import { withinLimit } from '../workers/within-limit.js'
 import { isSkippedByBail } from './bail.js'
 import { withBeyondBounds } from './beyond-bounds.js'
-import { withChanges } from './changes.js'
+import { withChanges, withEffects } from './changes.js'
 import { checkTargets } from './check-targets.js'
 import type { DetailSelector, ViolationsSoFar } from './early-violations.js'
 import type { CheckFlags } from './options.js'
@@ -60,7 +61,11 @@ export function runCheck(
     const save = traceSaver({ ...flags, isOverview: plan.isOverview })
     const onEarly = onViolations && ((found: ViolationsSoFar) => onViolations(found, save(found)))
     const details = plan.isOverview ? withoutExpectedAdvice(selectDetails) : selectDetails
-    const declared = await checkTargets(pool, plan, stop, onProgress, details, onEarly)
+    const targets = plan.groups.flatMap((group) => group.targets)
+    const effects = new EffectWatch(pool, targets)
+    const checked = await checkTargets(pool, plan, stop, onProgress, details, onEarly)
+    effects.end()
+    const declared = withEffects(effects, plan, checked)
     const probed = await withBeyondBounds(pool, plan, declared, stop)
     const outcomes = showsChanges ? await withChanges(pool, plan, probed, stop) : probed
     for (const outcome of outcomes) files.set(outcome, save(outcome))

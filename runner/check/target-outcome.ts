@@ -15,7 +15,7 @@ import type { Budgets } from '../../kernel/index.js'
 import { type AnyProperty, isLiveness } from '../../properties/index.js'
 import { ASSERTIONS_HOLD, assertionsPlaceholder, isAssertionsProperty } from '../../properties/internal.js'
 import type { Trace } from '../../traces/index.js'
-import type { ChangeOutput } from '../change/result.js'
+import type { ChangeEffect, ChangeOutput } from '../change/result.js'
 import type { AdvisedOutcome } from '../counterexamples/advice.js'
 import { assertionExpectation } from '../counterexamples/assertions.js'
 import { settleExpectation } from '../counterexamples/inherited.js'
@@ -100,6 +100,9 @@ export interface TargetOutcome extends TargetWork {
   /** It is recorded rather than thrown, so that earlier counterexamples survive. */
   readonly error?: Error
   readonly change?: ChangeOutput
+  readonly changeEffect?: ChangeEffect
+  /** The smaller scopes in which a step differed from the base's. Absent unless all were compared. */
+  readonly differingScopes?: readonly Budgets[] | undefined
   /** Present if the target was proved, and fails with higher bounds. */
   readonly beyondBounds?: BeyondBounds
 }

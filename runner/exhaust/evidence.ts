@@ -34,6 +34,7 @@ export function searchEvidence(
     contractProofs: passes.filter((each) => !each.lemma && isProvedBySearch(outcome, each)).length,
     hasBailed: !request.pastLemmas && report?.end === 'violation',
     isSampled: false,
+    work: 'exhaust',
     states: report?.end === 'complete' && Number.isSafeInteger(report.distinct) ? report.distinct : undefined,
     condition: proofConditionOf(target, report?.declarations),
     leftOut: [...notInCheckpoint, ...leftToCheck],

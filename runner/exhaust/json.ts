@@ -25,6 +25,8 @@ export interface ExhaustContext {
   readonly peakMemoryBytes: number
   readonly onlyLemmas?: OnlyLemmas | undefined
   readonly failingFaults?: FailingFaults | undefined
+  /** A scope in which the change takes effect, if it did not in this one. */
+  readonly effectiveScope?: string | undefined
   readonly unreached?: LineCoverage | undefined
   /** Whether the search was interrupted, and has left a checkpoint. */
   readonly isResumable?: boolean
@@ -82,6 +84,7 @@ export function exhaustJson(
     ),
     ...unexercisedJson(outcome),
     ...(outcome.change && { change: outcome.change }),
+    ...(outcome.changeEffect && { changeEffect: outcome.changeEffect }),
     ...warningsJson([outcome]),
     ...exhaustiveJson(outcome),
     ...(report === undefined ? {} : spaceJson(outcome, report)),

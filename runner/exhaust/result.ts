@@ -8,7 +8,7 @@ import type { ModelWarning } from '../../kernel/guards/index.js'
 import type { SearchCounts } from '../../properties/internal.js'
 import type { Trace } from '../../traces/index.js'
 import type { MachineTraceFile } from '../../traces/machine/index.js'
-import type { ChangeOutput } from '../change/result.js'
+import type { ChangeEffect, ChangeOutput } from '../change/result.js'
 import type { LassoLengths } from '../counterexamples/result.js'
 import type { Assumption } from '../summary/assumptions.js'
 import type { OnlyLemmas } from '../summary/lemma-result.js'
@@ -55,6 +55,8 @@ export interface ExhaustOutput extends Partial<StateSpaceOutput> {
   readonly unexercised?: readonly Unexercised[]
   /** What a variant or an edited copy gained and cost. Absent if it has failed, or nothing was found to differ. */
   readonly change?: ChangeOutput
+  /** For a variant or an edited copy without an unexpected violation: whether its change took effect. */
+  readonly changeEffect?: ChangeEffect
   /** The definition of the configuration, if the suite declares it for exhaustive search. */
   readonly exhaustive?: { readonly config: string; readonly fields?: object }
   /** The counts that the suite records for this search, and whether they were reproduced. */

@@ -9,7 +9,7 @@ import {
 } from '../../explore/verdicts/unexercised/index.js'
 import { addCode } from '../causes/add-code.js'
 import { LineWatch } from '../causes/line-watch.js'
-import { measureChange } from '../change/index.js'
+import { EffectWatch, findEffectiveScope, measureChange } from '../change/index.js'
 import { hasUnexpectedViolation } from '../check/bail.js'
 import { proofConditionOf } from '../check/proof.js'
 import { summariseTarget } from '../check/target-outcome.js'
@@ -73,8 +73,10 @@ export function searchRunner(
     const hasRoom = (flags.memoryLimit ?? Infinity) >= LINES_MEMORY_MIN
     const lines = flags.suggestsFaults && !flags.resume && hasRoom ? new LineWatch(pool) : undefined
     const search = (target: SearchPlan['target']) => exhaustWithAssertions(pool, { ...plan, target }, stop, onProgress)
+    const effects = new EffectWatch(pool, flags.show === undefined ? [plan.target] : [])
     const found = await withDirectRuns({ pool, stop }, plan, (target) => withSupportedProperties(target, search))
-    const concluded = concludeSearch(found, plan)
+    effects.end()
+    const concluded = withEffect(effects, concludeSearch(found, plan))
     const searched = flags.show === undefined ? await withChange(pool, concluded, plan, stop) : concluded
     const advised = await addAdvice(pool, searched, plan.faults, stop, showsAdvice)
     // Only a text report suggests faults, and only it shows code.
@@ -85,15 +87,18 @@ export function searchRunner(
     const peakMemoryBytes = currentHost().memory.peak()
     const unreached = (await lines?.unreached([outcome]))?.unreached.get(outcome.target)
     const failingFaults = flags.suggestsFaults ? await failingFaultsAfter(pool, outcome, flags.faults) : undefined
+    const isUntested = flags.suggestsFaults && outcome.changeEffect?.difference === 'none'
+    const effectiveScope = isUntested ? await findEffectiveScope(pool, outcome.target, stop) : undefined
     const context = {
       files,
+      effectiveScope,
       faults: flags.faults,
       peakMemoryBytes,
       failingFaults,
       unreached,
       isResumable: await isResumable(outcome, flags),
     }
-    const summary = summarise([{ ...outcome, evidence: searchEvidence(outcome, plan) }], 'verdict')
+    const summary = summarise([{ ...outcome, evidence: searchEvidence(outcome, plan), effectiveScope }], 'verdict')
     return { outcome, context: { ...context, onlyLemmas: summary.onlyLemmas }, summary }
   }
 }
@@ -130,6 +135,13 @@ function concludeSearch(
     properties,
     unexercised: [...unexercised, ...propertiesNotInCheckpoint(notInCheckpoint), ...propertiesLeftToCheck(leftToCheck)],
   }
+}
+
+function withEffect(effects: EffectWatch, outcome: ExhaustOutcome): ExhaustOutcome {
+  const { target, report, properties, interrupted, direct } = outcome
+  if (report === undefined || report.error !== undefined || hasUnexpectedViolation(properties)) return outcome
+  const hasGaps = interrupted !== undefined || Boolean(direct?.divergent.length)
+  return { ...outcome, ...effects.effectOf(target, { isComplete: report.end === 'complete', hasGaps }) }
 }
 
 async function withChange(

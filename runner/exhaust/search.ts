@@ -15,7 +15,7 @@ import { DEPTH_DEFAULT } from '../../explore/index.js'
 import { missingToolOf } from '../../explore/verdicts/ledger/index.js'
 import type { Unexercised } from '../../explore/verdicts/unexercised/index.js'
 import type { Trace } from '../../traces/index.js'
-import type { ChangeOutput } from '../change/result.js'
+import type { ChangeEffect, ChangeOutput } from '../change/result.js'
 import { summariseTarget } from '../check/target-outcome.js'
 import type { AdvisedOutcome } from '../counterexamples/advice.js'
 import { COMPARISON_EFFORTS, runBaseComparison } from '../counterexamples/base-comparison.js'
@@ -48,6 +48,7 @@ export interface ExhaustOutcome extends AdvisedOutcome {
   readonly direct?: DirectReport | undefined
   readonly seconds: number
   readonly change?: ChangeOutput
+  readonly changeEffect?: ChangeEffect
   /** The searches past the deadlines beyond the clock's horizon. */
   readonly laterSearches?: readonly LaterSearch[]
   /** Present if a page was requested and the search finished. */

@@ -1,5 +1,6 @@
 /** Resolves targets to suites, and loads a user's model files. */
 
+export { changedBaseOf } from './changed-base.js'
 export { isEditedCopy } from './copies.js'
 export { applicableFaults, expectApplicableFaults, expectKnownFaults, type FaultBudgets } from './fault-budgets.js'
 export type { ProtocolReference } from './find-protocol.js'

@@ -20,7 +20,7 @@ import { unwrapActionError } from '../../kernel/machine-adapter/internal.js'
 import { describeModelError, systemOf, type Trace, unshrunkScenarioOf } from '../../traces/index.js'
 import { originForRun } from '../../traces/machine/index.js'
 import { isWatchedJob } from '../causes/reached-sites.js'
-import { answerChange } from '../change/index.js'
+import { answerChange, isJudgingJob, withComparedSteps } from '../change/index.js'
 import { answerCompare, isCompareJob } from '../check/compare/worker.js'
 import { RUNS_DEFAULT } from '../check/options.js'
 import { rerunFailure } from '../check/saved-failures/rerun-worker.js'
@@ -49,7 +49,11 @@ export function createModelJobHandler(): JobHandler {
   const samplers: SamplerCache = new Map()
   const searches = new PausedSearches()
   const answerWithLines: JobHandler = async (job, context) => {
-    const run = () => answer(job, context, samplers, searches)
+    const answerPlainly = () => answer(job, context, samplers, searches)
+    const run = () =>
+      'comparesSteps' in job && isJudgingJob(job)
+        ? withComparedSteps(job, context.shouldStop, answerPlainly)
+        : answerPlainly()
     if (!('watchesLines' in job) || !isWatchedJob(job)) return run()
     return (await import('../causes/watch-worker.js')).withReachedSites(job.target.reference, run)
   }

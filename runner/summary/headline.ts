@@ -3,6 +3,7 @@
 import { listText } from '../../kernel/base/index.js'
 import { isLiveness } from '../../properties/index.js'
 import { count } from '../../traces/render/index.js'
+import { effectNotes } from './change-effects.js'
 import { waiverAdvice } from './lemmas.js'
 import { proofLimitsText } from './proof-limits.js'
 import type { RunSummary, Status, TargetSummary } from './summary.js'
@@ -48,6 +49,7 @@ export function summaryHeadline(summary: RunSummary): Headline {
       ...harmlessBugTexts(summary),
       ...beyond,
       ...(summary.isQuick && summary.status !== 'passed' && !summary.onlyLemmas ? ['This was a quick check.'] : []),
+      ...effectNotes(summary),
     ],
   }
 }
@@ -72,11 +74,18 @@ function failedTexts(failed: readonly TargetSummary[], summary: RunSummary): str
   return [`Failed, but only lemmas are violated${unknown > 0 ? ' so far' : ''}: ${which}, in ${where}.`, contract]
 }
 
+export const isEarlyForWaiver = ({ isQuick, onlyLemmas }: RunSummary): boolean =>
+  isQuick === true && onlyLemmas !== undefined && onlyLemmas.contract.passed + onlyLemmas.contract.unknown > 0
+
 /** The conclusion and the waivers as plain text, for a test's failure message. Empty unless only lemmas are violated. */
 export function lemmaReport(summary: RunSummary): string {
   if (summary.onlyLemmas === undefined) return ''
   const { title, notes } = summaryHeadline(summary)
-  const waivers = summary.onlyLemmas.waivers.flatMap((waiver) => [waiverAdvice(waiver), '', waiver.code])
+  const waivers = summary.onlyLemmas.waivers.flatMap((waiver) => [
+    waiverAdvice(waiver, isEarlyForWaiver(summary)),
+    '',
+    waiver.code,
+  ])
   return ['', title, ...notes, ...waivers, ''].join('\n')
 }
 

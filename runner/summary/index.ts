@@ -1,8 +1,9 @@
 /** The one conclusion from which the exit code and all headlines derive. */
 
 export { type Assumption, assumptionsOf } from './assumptions.js'
+export { effectNotes } from './change-effects.js'
 export { isBadInput } from './error-exit-code.js'
-export { expectedFlagNotes, lemmaReport, summaryHeadline } from './headline.js'
+export { expectedFlagNotes, isEarlyForWaiver, lemmaReport, summaryHeadline } from './headline.js'
 export type { OnlyLemmas } from './lemma-result.js'
 export { contractFirst, waiverAdvice } from './lemmas.js'
 export { areAsExpected, isHarmlessBug, outcomeIn, type PropertyOutcome, propertyStatus } from './outcome.js'

@@ -2,6 +2,7 @@
 import type { PropertyVerdict } from '../../explore/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { isShipped, modelKind } from '../../kernel/index.js'
+import { findTitle } from '../../traces/index.js'
 import { relativeTo } from '../platform/file-names.js'
 import type { LemmaWaiver, OnlyLemmas } from './lemma-result.js'
 import { type Basis, outcomeIn, propertyStatus } from './outcome.js'
@@ -72,13 +73,22 @@ function waiverFor(configs: readonly TargetResult[], basis: Basis): LemmaWaiver 
   const isEditable = (reference.file !== null || !isShipped(suite.protocol)) && modelKind(suite.protocol).hasNetwork
   if (lemmas.length === 0 || !isEditable) return undefined
   const entries = [...Object.entries(suite.waived ?? {}), ...lemmas.map((lemma) => [lemma, DEFAULT_REASON] as const)]
-  const code = ['waived: {', ...entries.map(([lemma, reason]) => `  ${quote(lemma)}: ${quote(reason)},`), '},'].join(
-    '\n',
-  )
+  const lines = entries.flatMap(([lemma, reason]) => {
+    // The report shows the title, and the name of a lemma may read like a promise of the contract.
+    const title = findTitle(suite.properties, lemma)
+    return [
+      ...(title === lemma ? [] : [`  // ${title.replaceAll(/\s+/g, ' ')}`]),
+      `  ${quote(lemma)}: ${quote(reason)},`,
+    ]
+  })
+  const code = ['waived: {', ...lines, '},'].join('\n')
   return { target: name, file: relativeTo('.', reference.file), lemmas, code }
 }
 
-/** The sentences that go before a waiver's code. */
-export const waiverAdvice = ({ target, file }: LemmaWaiver): string =>
+/** The sentences that go before a waiver's code. `isEarly` says that a quick check has left the contract unproved. */
+export const waiverAdvice = ({ target, file }: LemmaWaiver, isEarly: boolean): string =>
   'A lemma describes how a design works inside. Violating one is either intended, or an early sign of a bug. ' +
-  `If you intend it, put this in the options of suite(protocol, properties, { ... }) for ${target}${file === null ? '' : ` in ${file}`}:`
+  (isEarly
+    ? 'A quick check often misses that bug, so first check without --quick. If the contract still holds and'
+    : 'If') +
+  ` you intend it, put this in the options of suite(protocol, properties, { ... }) for ${target}${file === null ? '' : ` in ${file}`}:`

@@ -10,6 +10,7 @@ import type { CheckFileOutput } from '../loading/project-result.js'
 import { configName } from '../loading/targets.js'
 import { EXIT } from '../platform/errors.js'
 import { relativeTo } from '../platform/file-names.js'
+import { type EffectSummary, summariseEffects } from './change-effects.js'
 import { errorExitCode } from './error-exit-code.js'
 import type { OnlyLemmas } from './lemma-result.js'
 import { concludeLemmas, contractEvidence, failsOnlyByLemmas } from './lemmas.js'
@@ -64,6 +65,8 @@ export interface RunSummary {
   readonly waivedLemmas: number
   /** The inherited planted bugs that an edited copy no longer shows. */
   readonly harmlessBugs: readonly string[]
+  /** For each variant or edited copy that has not failed. */
+  readonly effects: readonly EffectSummary[]
   /** Set by `--quick`. */
   readonly isQuick?: true
 }
@@ -104,6 +107,7 @@ export function summarise(
     contractEvidence: contractEvidence(results),
     waivedLemmas: suites.flatMap(({ waived = {} }) => Object.keys(waived)).length,
     harmlessBugs: results.filter(isHarmlessBug).map(({ target }) => target.reference.variant!),
+    effects: summariseEffects(results),
     evidence: results.flatMap(({ target, evidence }) => (target.caughtBy === null && evidence) || []),
     knownViolations: results.flatMap(({ target, properties }) =>
       properties.filter((each) => target.caughtBy === null && outcomeIn(target, each) === 'expected-violation'),

@@ -1,6 +1,7 @@
 /** What a summary needs to know of each target. */
 import type { Verdict } from '../../checkers/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
+import type { ChangeEffect } from '../change/result.js'
 import type { Target } from '../loading/targets.js'
 import type { ProofLimits } from './proof-limits.js'
 
@@ -15,6 +16,8 @@ export interface PassEvidence {
   readonly hasBailed?: boolean
   /** Whether random runs were made. Otherwise a pass without a proof rests on a search that hit a limit. */
   readonly isSampled: boolean
+  /** Default: `check`. */
+  readonly work?: 'check' | 'exhaust' | 'vary'
   /** Present if a search saw all states. */
   readonly states?: number | undefined
   readonly condition?: 'constraint' | 'declarations' | undefined
@@ -34,6 +37,9 @@ export interface TargetResult {
   readonly properties: readonly PropertyVerdict[]
   readonly error?: Error | undefined
   readonly evidence?: PassEvidence | undefined
+  readonly changeEffect?: ChangeEffect | undefined
+  /** A scope of `exhaust` in which the change takes effect, if it did not in this one. */
+  readonly effectiveScope?: string | undefined
   /** Leaves the target out of the overall verdict, as the planted bugs of a whole file are. */
   readonly isExemptFromVerdict?: boolean
   /** Whether `--bail` ended the check before this target had a result. */

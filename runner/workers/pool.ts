@@ -34,6 +34,16 @@ const cpuMs = (): number => {
 /** Answers a job, by calling `execute` or without it. */
 export type JobInterceptor = (job: Job, execute: () => Promise<JobAnswer>) => Promise<JobAnswer>
 
+/** A field of a job that asks for an addition to its answer: the code that it reaches, or a comparison with the base. */
+type WatchFlag = 'watchesLines' | 'comparesSteps'
+
+interface JobWatcher {
+  /** Default: every job gets the flag. */
+  readonly isSelected?: (job: Job) => boolean
+  /** Receives the answers of all jobs. */
+  readonly onAnswer?: (job: Job, answer: JobAnswer) => void
+}
+
 interface QueuedJob {
   readonly job: Job
   readonly resolve: (answer: JobAnswer) => void
@@ -58,8 +68,7 @@ export class WorkerPool {
   #threadsMax = 1
   #growthTimer: NodeJS.Timeout | undefined
   #interceptor: JobInterceptor = (_, execute) => execute()
-  #watchesLines = (_job: Job): boolean => false
-  #onLines: ((job: Job, answer: JobAnswer) => void) | undefined
+  readonly #watchers = new Map<WatchFlag, JobWatcher>()
 
   /** Executors start on demand. `memoryLimitBytes` bounds the heap of each worker thread. */
   constructor(
@@ -90,13 +99,10 @@ export class WorkerPool {
     this.#interceptor = interceptor
   }
 
-  /** Makes the later jobs that `isSelected` accepts add the code that they reach to their answers, and passes each answer to `listener`. */
-  watchLines(
-    listener: (job: Job, answer: JobAnswer) => void = () => {},
-    isSelected = (_job: Job): boolean => true,
-  ): void {
-    this.#watchesLines = isSelected
-    this.#onLines = listener
+  /** Sets the flag on later jobs. The watcher replaces the flag's earlier one, and `undefined` ends the watch. */
+  watch(flag: WatchFlag, watcher: JobWatcher | undefined): void {
+    if (watcher === undefined) this.#watchers.delete(flag)
+    else this.#watchers.set(flag, watcher)
   }
 
   run<T extends Job['type']>(
@@ -105,8 +111,9 @@ export class WorkerPool {
   ): Promise<Answers[T]> {
     const execute = (): Promise<JobAnswer> =>
       new Promise((resolve, reject) => {
+        const flags = [...this.#watchers].filter(([, { isSelected }]) => isSelected?.(job) ?? true)
         this.#queue.push({
-          job: this.#watchesLines(job) ? Object.assign({ watchesLines: true }, job) : job,
+          job: { ...Object.fromEntries(flags.map(([flag]) => [flag, true])), ...job },
           resolve,
           reject,
           onProgress: onProgress as ProgressListener,
@@ -115,9 +122,9 @@ export class WorkerPool {
       })
     const answer = this.#interceptor(job, execute)
     // The caller handles a failure.
-    if (this.#onLines)
+    for (const { onAnswer } of this.#watchers.values())
       answer.then(
-        (value) => this.#onLines!(job, value),
+        (value) => onAnswer?.(job, value),
         () => {},
       )
     return answer as Promise<Answers[T]>

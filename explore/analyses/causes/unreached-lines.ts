@@ -13,6 +13,8 @@ export interface UnreachedLines {
   readonly last: number
   /** Set if other code on this line did run. `first` and `last` are then equal. */
   readonly isPartial?: true
+  /** Set in a copy of a shipped model, if the original lacks one of these lines. */
+  readonly isEdited?: true
 }
 
 const HANDLER_KEY = /^(init|invoke|receive|timeout|recover|rules|actions)$/

@@ -8,6 +8,7 @@ import { timeoutsSpentBy } from '../../../kernel/internal.js'
 import { type Activity, activityOf } from './activity.js'
 import { type BatchCoverage, type BudgetCount, ENDS, type End } from './batch.js'
 import { SketchBuilder } from './distinct.js'
+import { announceRun } from './judged-steps.js'
 import { ReactionCoverage } from './reaction-coverage.js'
 import { StateFingerprints } from './states.js'
 import { IdTally } from './tally.js'
@@ -50,6 +51,7 @@ export class Recorder {
   /** `depthMax` is the depth limit of the run. */
   add(run: Run, depthMax: number): void {
     const { states, choices, reactions } = run
+    announceRun(run)
     const kinds = this.#kinds.fill(0)
     this.#states.add(this.#initial)
     for (let i = 0; i < choices.length; i++) {

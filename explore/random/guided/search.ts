@@ -12,6 +12,7 @@ import { kindOf, ModelError, type State } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { diagnose } from '../../judging/coverage/diagnose.js'
 import type { Sketch } from '../../judging/coverage/distinct.js'
+import { judgedSteps } from '../../judging/coverage/judged-steps.js'
 import type { Judge } from '../../judging/judge.js'
 import type { RandomSource } from '../../walks/schedulers/index.js'
 import { tableMaxOf } from '../sample/sampler.js'
@@ -222,7 +223,10 @@ export class GuidedSearch {
     this.#hasOccurred[kindOf(event)] = true
     const count = system.alternativeCount(state, event)
     if (count > 1) step.alternative = this.#random.nextInt(0, count - 1)
-    return system.successor(state, event, step.alternative)
+    const next = system.successor(state, event, step.alternative)
+    judgedSteps.listener?.onStep(system, system.lastReaction)
+    judgedSteps.listener?.onState(system, next)
+    return next
   }
 
   /** Calls the handler of an enabled event without taking it. If it fails, the path ends with the event. */

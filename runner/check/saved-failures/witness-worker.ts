@@ -9,6 +9,7 @@ import {
   storedRunOfTrace,
   toStoredRun,
 } from '../../../explore/index.js'
+import { announceRun } from '../../../explore/judging/coverage/index.js'
 import { lassoTrace } from '../../../explore/liveness/graph/index.js'
 import { pathOf, replayPath } from '../../../explore/random/guided/index.js'
 import type { WitnessFact } from '../../../explore/verdicts/ledger/index.js'
@@ -121,6 +122,7 @@ function factsOf(
   const run = isLiveness(property) ? replayExactly(judge.system, found.run.schedule()).run : found.run
   // An exception is not the expected result.
   if (isSafety(property) && judge.thrownAt(run, run.length, property) !== undefined) return []
+  announceRun(run)
   const fact = { type: 'witness', source: 'stored', verdict: 'invalid', origin: {} } as const
   const stepsOf = (): Pick<WitnessFact, 'path' | 'trace'> =>
     isLiveness(property)

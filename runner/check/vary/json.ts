@@ -40,6 +40,7 @@ function variedJson(outcome: VaryOutcome, context: VaryContext): VariedOutput {
     seed,
     bounds: { scenarios: plan.scenarios, runs: plan.runs, depth },
     ...summary,
+    ...(outcome.changeEffect && { changeEffect: outcome.changeEffect }),
     ...(beyondBounds.length > 0 && {
       beyondBounds: beyondBounds.map((each) => ({
         config: configName(each.outcome.target),

@@ -1,6 +1,7 @@
 /** The part of the result of `check` that describes generated scenarios. */
 import type { ScenarioSummary } from '../../../explore/analyses/vary/index.js'
 import type { Json } from '../../../kernel/index.js'
+import type { ChangeEffect } from '../../change/result.js'
 import type { BeyondBoundsOutput } from '../result.js'
 
 export interface VariedOutput extends ScenarioSummary {
@@ -12,6 +13,8 @@ export interface VariedOutput extends ScenarioSummary {
   /** The limits: scenarios, runs per scenario, and steps per run. */
   readonly bounds: { readonly scenarios: number; readonly runs: number; readonly depth: number }
   readonly failure?: ScenarioFailureOutput
+  /** For a variant or an edited copy without a failure: whether its change took effect in some scenario. */
+  readonly changeEffect?: ChangeEffect
   /** The named configurations that fail with higher bounds. They do not affect the verdict. */
   readonly beyondBounds?: readonly (BeyondBoundsOutput & { readonly config: string })[]
 }

@@ -1,4 +1,5 @@
 /** The implementation of `check --vary` that the command line, the library and the Vitest adapter share. */
+import { EffectWatch } from '../../change/index.js'
 import { traceSaver } from '../../counterexamples/save-traces.js'
 import type { RunProgress } from '../../options/types.js'
 import type { RunSummary } from '../../summary/index.js'
@@ -40,13 +41,14 @@ export function runVary(
     // Saved failures are replayed per named configuration, so a generated scenario is written as a plain trace.
     const save = traceSaver({ ...flags, isOverview: false, database: false })
     const progress = { done: 0, total: plan.targets.length, runs: 0, steps: 0 }
+    const addScenario = ({ runs, steps }: { readonly runs: number; readonly steps: number }): void => {
+      progress.runs += runs
+      progress.steps += steps
+      onProgress?.({ ...progress })
+    }
     const outcomes: VaryOutcome[] = []
     for (const target of plan.targets) {
-      const outcome = await varyScenarios(pool, target, plan, stop, ({ runs, steps }) => {
-        progress.runs += runs
-        progress.steps += steps
-        onProgress?.({ ...progress })
-      })
+      const outcome = await varyScenarios(pool, target, plan, stop, addScenario, new EffectWatch(pool, [target]))
       const checked = outcome.failure?.outcome
       if (checked !== undefined) files.set(checked, save(checked))
       for (const beyond of outcome.beyondBounds ?? []) files.set(beyond.outcome, save(beyond.outcome))

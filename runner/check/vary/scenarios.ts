@@ -10,6 +10,8 @@ import {
 } from '../../../explore/analyses/vary/index.js'
 import { isShipped } from '../../../kernel/index.js'
 import { baseOfProperty, isInheritedByChangedCode } from '../../../properties/kinds/origin/index.js'
+import type { EffectWatch } from '../../change/index.js'
+import type { ChangeEffect } from '../../change/result.js'
 import { loadWarnings } from '../../loading/load-model.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import { awaitJob, consumeBatches, SHRINK_GRACE } from '../../workers/deadline.js'
@@ -31,6 +33,7 @@ export interface ScenarioFailure extends ShrunkScenario {
 
 export interface VaryOutcome {
   readonly target: VaryTarget
+  readonly changeEffect?: ChangeEffect
   readonly summary: ScenarioSummary
   readonly failure?: ScenarioFailure | undefined
   /** The named configurations that fail with higher bounds. Absent after a failure. */
@@ -45,6 +48,7 @@ export async function varyScenarios(
   plan: VaryPlan,
   stop: Stop,
   onResult: (result: ScenarioResult) => void,
+  effects?: EffectWatch,
 ): Promise<VaryOutcome> {
   const { seed, depth, scheduler } = plan.reproduction.sampling
   const jobAt = (index: number) => ({
@@ -61,6 +65,7 @@ export async function varyScenarios(
   }
   const { start } = plan
   const stopped = await consumeBatches({ start, runs: plan.scenarios, window: pool.size, begin, take }, stop)
+  effects?.end()
   const interrupted = results.at(-1)?.missingTool ?? stopped
   const unverified = target.properties.filter(
     (each) =>
@@ -73,7 +78,8 @@ export async function varyScenarios(
   if (failed === undefined) {
     // Of the shards, only the one with the first scenarios does this.
     const beyondBounds = start === 0 && interrupted === undefined ? await checkNeighbours(pool, target, plan, stop) : []
-    return { target, summary, interrupted, beyondBounds }
+    const effect = effects?.effectOf(target, { isComplete: false, hasGaps: interrupted !== undefined })
+    return { target, summary, interrupted, beyondBounds, ...effect }
   }
   const index = start + results.indexOf(failed)
   const property = failed.verdicts.find(isUnexpected)?.name

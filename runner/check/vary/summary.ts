@@ -23,8 +23,10 @@ export function summariseVary(outcomes: readonly VaryOutcome[], context: CheckCo
         passes: summary.properties.filter(({ status }) => status !== 'skipped').length,
         proofs: 0,
         isSampled: true,
+        work: 'vary' as const,
         leftOut: summary.properties.filter(isLiveness),
       },
+      changeEffect: outcome.changeEffect,
       failsBeyondBounds: outcome.beyondBounds?.map(beyondBoundsText),
       error: error === undefined ? undefined : new UsageError(error),
     }

@@ -92,13 +92,17 @@ function scopeText(budgets: Budgets, declared: Budgets): string {
 }
 
 /** What a scope leaves out, besides faults and timeouts. `total` counts the properties that could be proved. */
-function qualifierOf({ properties, unreached }: ProvedScope, total: number): string {
+function qualifierOf({ properties, unreached, budgets }: ProvedScope, total: number, outcome: TargetOutcome): string {
+  const { changeEffect, differingScopes } = outcome
+  const isThisScope = (other: Budgets): boolean => BUDGETS.every((name) => other[name] === budgets[name])
+  const isAsBase = changeEffect?.difference === 'steps' && differingScopes?.some(isThisScope) === false
   const some =
     properties.length === 1 ? `only '${properties[0]}'` : `${properties.length} of ${count(total, 'property')}`
   const missed = unreached.length === 1 ? `'${unreached[0]}'` : count(unreached.length, 'sometimes property')
   const parts = [
     ...(properties.length < total ? [some] : []),
     ...(unreached.length > 0 ? [`never reaching ${missed}`] : []),
+    ...(isAsBase ? ['where no step differs from the base'] : []),
   ]
   return parts.length === 0 ? '' : ` (${parts.join(', ')})`
 }
@@ -109,7 +113,7 @@ export function provedScopesText(outcome: TargetOutcome, isVerbose: boolean): st
   if (scopes.length === 0) return undefined
   const total = outcome.properties.filter((each) => !isReachability(each)).length
   const shown = isVerbose ? scopes : scopes.slice(0, SHOWN_MAX)
-  const texts = shown.map((scope) => scopeText(scope.budgets, outcome.budgets!) + qualifierOf(scope, total))
+  const texts = shown.map((scope) => scopeText(scope.budgets, outcome.budgets!) + qualifierOf(scope, total, outcome))
   const more = shown.length === scopes.length ? [] : [`in ${count(scopes.length - shown.length, 'more scope')}`]
   return `only ${[...texts, ...more].join(', or ')}`
 }

@@ -60,7 +60,7 @@ function progressCounter(total: number, { onProgress }: PartContext) {
 export async function checkParts(whole: CheckPlan, context: PartContext): Promise<PartOutcome[]> {
   const { shard, pool, stop, isByExpectation } = context
   // For the log, from which `merge` learns the lines that never ran.
-  pool.watchLines()
+  pool.watch('watchesLines', {})
   const planned = plannedTargets(whole)
   const parts = partsOfShard(planned, shard)
   const saved = whole.usesDatabase ? await rerunSaved(pool, parts, stop) : undefined

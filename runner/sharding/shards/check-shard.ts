@@ -43,6 +43,7 @@ export async function runCheckShard(
     const paths = modelPathNames(models)
     const recorder = new JobRecorder(paths)
     pool.intercept(recorder.intercept)
+    pool.watch('comparesSteps', {})
     const { groups, isOverview, checkFiles } = 'reproduction' in plan ? plan.reproduction : plan
     const context = { shard, pool, stop, onProgress, isByExpectation: isOverview || flags.expected === true }
     const parts = await ('reproduction' in plan ? varyParts(plan, context) : checkParts(plan, context))

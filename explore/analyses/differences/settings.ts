@@ -1,0 +1,33 @@
+/** Compares what two models declare besides their handlers. A copy may change its design by a setting that both read alike. */
+import { type AnyProtocol, canonicalText, catchModelError, toJson } from '../../../kernel/index.js'
+import { perConfig } from '../../../kernel/system/index.js'
+
+const OPTIONS = ['cluster', 'workload', 'faults', 'bounds', 'network', 'clock', 'byzantine'] as const
+
+/** Whether the base lacks the named configuration, or gives it other values, nodes, clients, faults or network. */
+export function hasOtherSettings(changed: AnyProtocol, base: AnyProtocol, name: string): boolean {
+  const { configs, fields } = base.definition
+  if (!Object.hasOwn(configs, name)) return true
+  // A field that the base lacks matters only if a step acts on it.
+  const known = Object.keys(Object.assign({}, fields, ...Object.values(configs)))
+  const [own, others] = [changed, base].map((each) => catchModelError(() => settingsText(each, name, known)))
+  return own !== others
+}
+
+function settingsText({ name: model, definition }: AnyProtocol, name: string, fields: readonly string[]): string {
+  const config = definition.configs[name]!
+  const roles = Object.entries(definition.roles).map(
+    ([
+      role,
+      {
+        definition: { reliable, buffered },
+      },
+    ]) => [role, [reliable === true, buffered === true]],
+  )
+  const settings = [
+    fields.map((field) => Reflect.get(config, field) ?? null),
+    OPTIONS.map((option) => perConfig(model, option, definition[option], config) ?? null),
+    Object.fromEntries(roles),
+  ]
+  return canonicalText(toJson(settings))
+}

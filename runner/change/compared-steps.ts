@@ -1,0 +1,51 @@
+/** The part of a job's answer that says whether its steps differed from those of the base. */
+import { type ComparedSteps, StepWatch } from '../../explore/analyses/differences/index.js'
+import { judgedSteps } from '../../explore/judging/coverage/index.js'
+import { changedBaseOf } from '../loading/changed-base.js'
+import { loadWireTarget, type WireTarget } from '../loading/wire-target.js'
+import type { JobAnswer } from '../workers/executor.js'
+import type { Job } from '../workers/messages.js'
+
+export type JudgingJob = Job & { readonly target: WireTarget }
+
+export interface WithComparedSteps {
+  readonly comparedSteps?: ComparedSteps
+}
+
+/** The jobs whose runs and searches a pass rests on. */
+const JUDGING: ReadonlySet<Job['type']> = new Set([
+  'batch',
+  'bounded',
+  'scopes',
+  'deadlines',
+  'guided',
+  'exhaust',
+  'replayWitnesses',
+  'scenario',
+])
+
+export const isJudgingJob = (job: Job): job is JudgingJob => JUDGING.has(job.type)
+
+/** A thread has one listener, and the checks of a library's caller may share the thread. */
+let lastWatch: Promise<unknown> = Promise.resolve()
+
+/** Adds `comparedSteps` to the answer, if the job's model has a base. */
+export async function withComparedSteps(
+  { type, target }: JudgingJob,
+  shouldStop: () => boolean,
+  run: () => Promise<JobAnswer>,
+): Promise<JobAnswer> {
+  const { suite, protocol } = await loadWireTarget(target)
+  const base = protocol === suite.protocol ? changedBaseOf(suite) : undefined
+  if (base === undefined) return run()
+  const watch = new StepWatch(protocol, base, { shouldStop, comparesAll: type === 'scopes' })
+  const running = lastWatch.then(() => {
+    judgedSteps.listener = watch
+    return run().finally(() => {
+      judgedSteps.listener = undefined
+    })
+  })
+  lastWatch = running.catch(() => {})
+  const answer = await running
+  return answer === null ? answer : ({ ...(answer as object), comparedSteps: watch.finish() } as JobAnswer)
+}

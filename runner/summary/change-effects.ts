@@ -1,0 +1,111 @@
+/** Says where a result tested only the base of a variant or an edited copy, and what would test the change. */
+import { propertiesFor } from '../../properties/index.js'
+import { count } from '../../traces/render/index.js'
+import type { ChangeEffect } from '../change/result.js'
+import type { TargetResult } from './target-result.js'
+
+/** The configurations of one changed model, taken together. */
+export interface EffectSummary extends ChangeEffect {
+  readonly target: string
+  readonly work: 'check' | 'exhaust' | 'vary'
+  readonly configs: number
+  readonly hasOtherConfigs: boolean
+  /** The number of configurations in which a step differed. */
+  readonly effective: number
+  /** The numbers of configurations with proofs, and of those of them in which nothing differed. */
+  readonly proved: number
+  readonly provedAsBase: number
+  readonly effectiveScope: string | undefined
+}
+
+const PRECEDENCE: readonly ChangeEffect['difference'][] = ['steps', 'unknown', 'settings', 'none']
+
+/** Leaves out a model that has failed, since its violation says more. */
+export function summariseEffects(results: readonly TargetResult[]): EffectSummary[] {
+  const configs = results.filter(({ target }) => target.caughtBy === null)
+  return [...new Set(configs.map(({ target }) => target.suite))].flatMap((suite): EffectSummary[] => {
+    const own = configs.filter(({ target }) => target.suite === suite)
+    const effects = own.flatMap(({ changeEffect }) => changeEffect ?? [])
+    if (effects.length < own.length) return []
+    const { target, evidence, effectiveScope } = own[0]!
+    const proved = own.filter((each) => (each.evidence?.proofs ?? 0) > 0)
+    const checkable = Object.keys(suite.protocol.definition.configs).filter(
+      (name) => propertiesFor(suite, name).length > 0,
+    )
+    const summary: EffectSummary = {
+      target: target.name,
+      base: effects[0]!.base,
+      difference: PRECEDENCE.find((kind) => effects.some(({ difference }) => difference === kind))!,
+      complete: effects.every(({ complete }) => complete),
+      work: evidence?.work ?? 'check',
+      configs: own.length,
+      hasOtherConfigs: own.length < checkable.length,
+      effective: effects.filter(({ difference }) => difference === 'steps').length,
+      proved: proved.length,
+      provedAsBase: proved.filter(({ changeEffect }) => changeEffect!.difference === 'none').length,
+      effectiveScope,
+    }
+    return [summary]
+  })
+}
+
+/** How the reader asks for more: by flags, or by the options of `testSuite`. */
+interface OptionNames {
+  readonly quick: string
+  readonly vary: string
+}
+
+const FLAGS: OptionNames = { quick: '--quick', vary: '--vary' }
+
+/** At most one note for each model. It names the model if the report has others. */
+export function effectNotes(
+  { effects, evidence, isQuick }: { effects: readonly EffectSummary[]; evidence: readonly unknown[]; isQuick?: true },
+  names = FLAGS,
+): string[] {
+  return effects.flatMap((effect) => {
+    const text = effect.difference === 'steps' ? proofsText(effect) : untestedText(effect, isQuick === true, names)
+    const isAlone = effects.length === 1 && evidence.length === effect.configs
+    return text === undefined ? [] : isAlone ? text : `${effect.target}: ${text}`
+  })
+}
+
+function proofsText({ configs, effective, proved, provedAsBase }: EffectSummary): string | undefined {
+  if (provedAsBase === 0) return undefined
+  const which =
+    proved === 1
+      ? 'the one with proofs'
+      : `${provedAsBase === proved ? 'any' : provedAsBase} of the ${proved} with proofs`
+  return `The change took effect in ${effective} of ${count(configs, 'configuration')}, but not in ${which}.`
+}
+
+function untestedText(effect: EffectSummary, isQuick: boolean, names: OptionNames): string {
+  const { difference, base, complete } = effect
+  const found = complete
+    ? `No reachable step differs from the base, ${base}`
+    : `No step differed from the base, ${base}`
+  if (difference === 'settings') return `${found}: only new or edited settings were tested.`
+  const lead =
+    difference === 'none'
+      ? `${found}, so only the base's behaviour was tested.`
+      : `No step was seen to differ from the base, ${base}, but not all were compared. The change may be untested.`
+  if (effect.effectiveScope !== undefined)
+    return `${lead} The change takes effect with --config ${effect.effectiveScope}.`
+  return `${lead} Unless it is a refactoring, try ${attemptsAt(effect, isQuick, names).join(', then ')}.`
+}
+
+/** The cheapest come first. */
+function attemptsAt(
+  { work, complete, hasOtherConfigs }: EffectSummary,
+  isQuick: boolean,
+  names: OptionNames,
+): string[] {
+  const own = 'a configuration that reaches the change'
+  if (work === 'vary') return [own]
+  if (work === 'exhaust') return [hasOtherConfigs ? 'a check of all configurations' : `check ${names.vary}`, own]
+  return [
+    ...(hasOtherConfigs ? ['the other configurations'] : []),
+    ...(isQuick && !complete ? [`a check without ${names.quick}`] : []),
+    names.vary,
+    own,
+  ]
+}
