@@ -120,12 +120,17 @@ async function propertiesAddedSinceCheckpoint(target: Target, flags: ExhaustFlag
   return isSubset && isUpgrade ? added : []
 }
 
+/** A bound on timeouts that the user gives counts every timer, unlike that of an inherited scope. */
+function overridden({ freeTimers, ...declared }: NonNullable<FaultBudgets>, given: FaultBudgets): FaultBudgets {
+  return { ...declared, ...(freeTimers && given?.timeout === undefined && { freeTimers }), ...given }
+}
+
 function planTargetSearch(target: Target, flags: ExhaustFlags, shown?: string): SearchPlan {
   const { properties, exhaustive, caughtBy } = target
   const { depth, states, faults, property } = flags
   return {
     target,
-    faults: exhaustive?.faults === undefined ? faults : { ...exhaustive.faults, ...faults },
+    faults: exhaustive?.faults === undefined ? faults : overridden(exhaustive.faults, faults),
     isDeclared: flags.search === 'breadth-first' && OVERRIDING_FLAGS.every((flag) => flags[flag] === undefined),
     request: {
       // A checkpoint identifies its search by these fields, so their order must not change.

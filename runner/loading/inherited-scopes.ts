@@ -1,7 +1,7 @@
 /** Gives a variant the scopes that its base declares for `exhaust`, since its first configuration is often too large for a proof. */
 import { isLiveness, isReachability } from '../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, isShipped } from '../../kernel/index.js'
-import { baseOf } from '../../kernel/internal.js'
+import { addedTimersOf, baseOf } from '../../kernel/internal.js'
 import type { AnyProperty, Suite } from '../../properties/index.js'
 import type { Exhaustive } from '../../properties/internal.js'
 import { shippedSuite } from './shipped.js'
@@ -21,7 +21,10 @@ export async function inheritedScopesOf(suite: Suite, suites: readonly Suite[]):
     const lacksLiveness = base.properties.some((each) => isLiveness(each) && without.includes(each.name))
     const isUnfit = (property: AnyProperty): boolean =>
       isReachability(property) || (lacksLiveness && isLiveness(property))
-    return [{ ...scope, without: [...without, ...added.filter(isUnfit).map((each) => each.name)] }]
+    // Like that of a configuration, the scope's bound was chosen for the timers of the base.
+    const isBounded = scope.faults?.timeout !== undefined && addedTimersOf(definition).length > 0
+    const faults = isBounded && { faults: { ...scope.faults, freeTimers: 1 } }
+    return [{ ...scope, ...faults, without: [...without, ...added.filter(isUnfit).map((each) => each.name)] }]
   })
 }
 

@@ -54,7 +54,11 @@ function measuredSystem({ protocol, options }: MeasuredModel): System {
   const measured = { ...protocol, definition: { ...definition, network, observers: {} } }
   const system = new System(measured, { ...options, checkPurity: false })
   if (system.cluster.budgets.timeout !== Infinity) return system
-  return new System(measured, { ...options, checkPurity: false, faults: { ...options.faults, timeout: TIMEOUTS_MAX } })
+  return new System(measured, {
+    ...options,
+    checkPurity: false,
+    faults: { ...system.cluster.budgets, timeout: TIMEOUTS_MAX },
+  })
 }
 
 type Quantity = Pick<CostDifference, 'operation' | 'measure'>
