@@ -20,6 +20,8 @@ export interface RoundLimits {
 export interface Round extends SamplingPlan {
   readonly isFirst: boolean
   readonly isLast: boolean
+  /** Set for the few runs with which `--bail` begins. */
+  readonly isProbe?: true
 }
 
 /** For a pure handler. `npm run bench -- phases` measures what each phase finds within these limits. */
@@ -73,7 +75,7 @@ export class RoundSchedule {
     if (plan.bail && this.#earlier === undefined) {
       this.#earlier = NO_WORK
       const probe = { ...NO_WORK, runs: Math.min(whole.runs, Math.ceil(firstRound.runs / PROBE_DIVISOR)) }
-      return { ...roundOf(plan, probe, NO_WORK, false), livenessStates: { initial: 0, max: 0 } }
+      return { ...roundOf(plan, probe, NO_WORK, false), livenessStates: { initial: 0, max: 0 }, isProbe: true }
     }
     const [scale, earlier] = [this.#scale, this.#earlier ?? NO_WORK]
     const limitOf = (phase: keyof RoundLimits): number => {

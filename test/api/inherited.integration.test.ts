@@ -84,6 +84,15 @@ test.each<[string, Suite, string, boolean | null]>([
   expect([checked.asExpected, (await exhaust(changed)).asExpected]).toEqual([asExpected, asExpected])
 })
 
+test.each([
+  ['lapsed', doubled, false],
+  ['applies', rewritten, true],
+])('with bail, whose probe compares nothing, an expectation still ends as %s', async (status, changed, asExpected) => {
+  const checked = await check(reusing(changed), { bail: true })
+  expect(checked.targets[0]!.properties[0]!.inherited).toMatchObject({ status })
+  expect(checked.asExpected).toBe(asExpected)
+})
+
 test('a new anomaly lists the replaced rules that its run reads', async () => {
   const both = reusing(variant(orders, 'both', { rules: { amount: 2, auditLimit: 2 } }))
   const checked = (await check(both, { runs: 50 })).targets[0]!
