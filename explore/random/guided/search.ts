@@ -19,7 +19,7 @@ import { tableMaxOf } from '../sample/sampler.js'
 import { Corpus, type SavedState } from './corpus.js'
 import { Features } from './features.js'
 import { type GuidedFinding, Monitor } from './monitor.js'
-import { type Path, pathToArray, positionOf, replayPath } from './path.js'
+import { type Path, type PathStep, pathToArray, positionOf, replayPath } from './path.js'
 import { effectOf, type Impact } from './phases.js'
 import { createStrategy, type GuidedStrategy, type GuidedStrategyName, ROLLOUT_STEPS } from './strategy.js'
 
@@ -38,6 +38,8 @@ export interface GuidedRequest {
   readonly steps: number
   /** Maximum length of a path from the initial state. */
   readonly depth: number
+  /** The path to the state from which the search starts. Its own steps are not judged. Default: the empty one. */
+  readonly from?: readonly PathStep[]
   /** Names of the properties to evaluate. */
   readonly open: readonly string[]
   /** The search ends once one of these is decided, or all of `open` are. */
@@ -118,7 +120,10 @@ export class GuidedSearch {
       depthMax: request.depth,
       lookAhead: (state, event) => this.#lookAhead(state, event),
     })
-    const start = this.#save(system.initial, 0)
+    const { from = [] } = request
+    for (const step of from) this.#path = { ...step, previous: this.#path }
+    const start = this.#save(replayPath(system, from).last, from.length)
+    if (from.length > 0) this.#features.moveTo(start.state!)
     for (const feature of this.#features.names.keys()) this.#corpus.offer(this.#features, feature, start)
   }
 
