@@ -18,6 +18,7 @@ export { UnorderedValues } from './kinds/node-steps.js'
 export { suiteWarnings } from './kinds/options.js'
 export type { Past } from './kinds/past.js'
 export type {
+  AnyScript,
   AnyStepProperty,
   Expectation,
   Fairness,
@@ -30,12 +31,15 @@ export type {
   StateProperty,
 } from './kinds/property-types.js'
 export type { Remedies, Remedy, RemedyOptions } from './kinds/remedy.js'
+export { lineLocation } from './kinds/script.js'
 export { instancesOf } from './kinds/subjects.js'
 export {
   exhaustiveExpectation,
   exhaustiveProperties,
   expectationIn,
   isSearchedIn,
+  propertiesAndScriptsFor,
+  scriptsFor,
   suiteMadeBy,
 } from './kinds/suite.js'
 export { isWaived } from './kinds/waivers.js'

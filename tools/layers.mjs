@@ -67,6 +67,7 @@ export const LAYERS = {
     exhaustive: 'explicit and symbolic search',
     counterexamples: 'from a violating run to a minimal trace',
     random: 'batches of random runs, and guided search',
+    scripts: 'the search for a run that follows a script',
     verdicts: 'the ledger that combines all results, inherited expectations, and vacuity',
     analyses: 'what builds on the searches: smaller scopes, remedies, causes, mutation and the explorer',
   },

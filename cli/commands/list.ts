@@ -2,8 +2,8 @@
 
 import { nearestName } from '../../kernel/base/index.js'
 import { describeField, valuesText } from '../../kernel/index.js'
-import { catalogue, propertiesFor, type Suite } from '../../properties/index.js'
-import { type Exhaustive, expectationIn, requiredOutcome } from '../../properties/internal.js'
+import { catalogue, type Suite } from '../../properties/index.js'
+import { type Exhaustive, expectationIn, propertiesAndScriptsFor, requiredOutcome } from '../../properties/internal.js'
 import { actorSpecs, machineSpecs } from '../../properties/suites/specs/index.js'
 import {
   brokenFiles,
@@ -153,7 +153,7 @@ function protocolJson(suite: Suite): object {
       name,
       value,
       expected: Object.fromEntries(
-        propertiesFor(suite, name).map((property) => {
+        propertiesAndScriptsFor(suite, name).map((property) => {
           const expected = expectationIn(suite, property, name)
           return [property.name, requiredOutcome(expected) ?? expected.type]
         }),

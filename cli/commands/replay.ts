@@ -78,6 +78,8 @@ function summarise(trace: Trace, { property: name, failsAt }: ReplayOutput): str
   const after =
     lasso === undefined ? `after step ${failsAt} of ${steps.length}` : 'for as long as its cycle is repeated'
   const { model, step } = traceKind(trace).terms
+  if (trace.origin.script !== undefined)
+    return `reproduced: every ${step} of this run of the script '${name}' behaved as recorded; run check to judge the script`
   if (verdict === 'holds')
     return failsAt === null
       ? `reproduced: '${name}' ${isJudgedOnAnyRun(trace.property) || isWitness(trace) ? 'holds' : 'is not violated'} in ${steps.length} steps; every ${step} behaved as recorded`

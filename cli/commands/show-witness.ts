@@ -1,5 +1,5 @@
 /**
- * `faultline check --show`: draws a shortest run that reaches a `sometimes`. With `--report`, also writes it as a page.
+ * `faultline check --show`: draws a shortest run that reaches a `sometimes`, or the run of a script. With `--report`, also writes it as a page.
  */
 
 import { join, resolve } from 'node:path'
@@ -27,7 +27,7 @@ export async function showWitness(
   const page = flags.report === undefined ? {} : { html: join(flags.report, 'index.html') }
   return exhaustCommand(
     word,
-    { states: STATES_DEFAULT, ...flags, ...page, search: 'breadth-first', prefersCheckedConfig: true },
+    { defaultStates: STATES_DEFAULT, ...flags, ...page, search: 'breadth-first', prefersCheckedConfig: true },
     pool,
   )
 }

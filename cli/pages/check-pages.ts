@@ -12,6 +12,7 @@ import { relativeTo, traceName, uniqueNamer, writeText } from '../../runner/plat
 import type { Trace } from '../../traces/index.js'
 import { codeNotes } from '../../traces/render/index.js'
 import { type DrawnProperties, runsToDraw, unexpectedRuns } from '../text/counterexample-text.js'
+import { scriptRuns } from '../text/script-text.js'
 import { indexPage } from './index-page.js'
 import type { RunLink } from './index-properties.js'
 import { fullReport, violatedProperty } from './page-data.js'
@@ -117,7 +118,7 @@ export async function singlePage(
   const culprit = onlyCulprit(run)
   if (culprit === undefined) return selfContainedIndex(folder, run, content)
   const runs = run.summary.basis === 'expectation' ? unexpectedRuns(culprit) : runsToDraw(culprit)
-  const name = drawn.get(culprit.target) ?? runs[0]?.names[0]
+  const name = drawn.get(culprit.target) ?? runs[0]?.names[0] ?? scriptRuns(culprit)[0]?.property.name
   const hasMore =
     run.outcomes.length > 1 || culprit.properties.some((each) => each.name !== name && each.verdict !== 'valid')
   const index = hasMore ? await selfContainedIndex(folder, run, content) : undefined

@@ -2,7 +2,7 @@
  * The index page's summary of one protocol: each property's results over all configurations, with links to the runs.
  */
 
-import { isLiveness, isReachability } from '../../kernel/base/property-kinds/index.js'
+import { isLiveness, isReachability, isScript } from '../../kernel/base/property-kinds/index.js'
 import { levelsAmong, strongestHolding } from '../../properties/oracles/lattices/index.js'
 import { holdsInAllStates, isPassCutShort, type TargetOutcome, violatingProperty } from '../../runner/check/index.js'
 import { constraintQualifier } from '../../runner/check/wording/index.js'
@@ -35,6 +35,8 @@ const MARKS: Readonly<Record<VerdictTone, string>> = { good: '✓', bad: '✗', 
 
 const CUT_SHORT = 'cut short'
 
+const reachedWord = (property: { readonly kind: string }): string => (isScript(property) ? 'followed' : 'reached')
+
 /** `html` must already be escaped. */
 export const verdictLine = (tone: VerdictTone, word: string, html: string): string =>
   `<p class="${tone}"><b><span aria-hidden="true">${MARKS[tone]}</span> ${word}</b> ${html}</p>`
@@ -62,7 +64,7 @@ export function propertiesHtml(outcomes: readonly TargetOutcome[], runs: RunLink
       isPass: cases.every(({ property }) => property.verdict === 'valid' && property.expected !== 'refuted'),
       isCutShort: cases.some(({ outcome, property }) => isPassCutShort(outcome, property)),
       word: isReachability({ kind })
-        ? 'reached'
+        ? reachedWord({ kind })
         : cases.every((one) => extentOf(one)[0] === 'proved')
           ? 'proved'
           : 'passed',
@@ -80,7 +82,7 @@ export function propertiesHtml(outcomes: readonly TargetOutcome[], runs: RunLink
       .join('\n')
   const passes = rows.filter(({ isPass, isCutShort }) => isPass && !isCutShort)
   const cut = rows.filter(({ isPass, isCutShort }) => isPass && isCutShort)
-  const counts = ['proved', 'passed', 'reached'].flatMap((word) => {
+  const counts = ['proved', 'passed', 'reached', 'followed'].flatMap((word) => {
     const { length } = passes.filter((each) => each.word === word)
     return length === 0 ? [] : `${length} ${word}`
   })
@@ -124,7 +126,7 @@ function verdictLines(cases: readonly PropertyInConfig[], isLevel: boolean, isOn
     ...lineFor('bad', 'violated', violated, (some) => `with config ${configLinks(some)}${inheritedNotes(some)}`),
     ...passLines('bad', held, (some) => `, but the suite expects a violation${reasonsOf(some)}`),
     ...(isReachability(cases[0]!.property)
-      ? lineFor('good', 'reached', valid, (some) => reachedIn(some, cases))
+      ? lineFor('good', reachedWord(cases[0]!.property), valid, (some) => reachedIn(some, cases))
       : passLines('good', valid, inheritedNotes, isOnlyConfig)),
     ...[...groupRefutedByReason(refuted, isLevel)].map(([because, some]) =>
       verdictLine(

@@ -5,6 +5,7 @@ import { isHistoryProperty } from '../../kernel/base/property-kinds/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { assertionsPlaceholder } from '../../properties/internal.js'
 import type { Target } from '../../runner/loading/index.js'
+import { partsToProse, sentencesOf } from '../../traces/explanation/index.js'
 import { maskTrace, type Trace } from '../../traces/index.js'
 import { describeMachineLasso, type MachineTraceFile, originPhrases } from '../../traces/machine/index.js'
 import { count } from '../../traces/render/index.js'
@@ -12,7 +13,9 @@ import { type MachinePage, type Report, reportOf, SPACE_PAGE_VERSION } from '../
 
 /** Finds the property that a counterexample of `target` violates. */
 export const violatedProperty = (target: Target, name: string): AnyProperty | undefined =>
-  [...target.properties, ...(target.notSampled ?? []), assertionsPlaceholder].find((each) => each.name === name)
+  [...target.properties, ...(target.notSampled ?? []), ...(target.scripts ?? []), assertionsPlaceholder].find(
+    (each) => each.name === name,
+  )
 
 /** Matches the line of a simulated program that a step quotes after its location. */
 const QUOTED_LINE = /(?<=\bat .+?:\d+): .*/
@@ -42,6 +45,7 @@ export function machinePageOf(file: MachineTraceFile): MachinePage {
     version: SPACE_PAGE_VERSION,
     machine,
     property,
+    ...(origin?.script && { script: origin.script }),
     facts: [
       ...(config.name === null ? [] : [`config ${config.name}`]),
       ...(origin === undefined
@@ -53,7 +57,7 @@ export function machinePageOf(file: MachineTraceFile): MachinePage {
           ]
         : originPhrases(file)),
     ],
-    why,
+    why: origin?.script ? sentencesOf(file).map(({ parts }) => partsToProse(parts)) : why,
     steps,
     ...(lasso === undefined ? {} : { lasso }),
   }

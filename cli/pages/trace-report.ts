@@ -2,7 +2,7 @@
 
 import { HistoryError } from '../../checkers/history/index.js'
 import { alternativesOf, Judge, sampleViolationOdds } from '../../explore/index.js'
-import { isHistoryProperty } from '../../kernel/base/property-kinds/index.js'
+import { isHistoryProperty, isScript } from '../../kernel/base/property-kinds/index.js'
 import { ModelError } from '../../kernel/index.js'
 import { codeOfTrace, pageNamer } from '../../runner/causes/index.js'
 import { modelOf, notesOnTrace, replayOnModel, type TracedModel } from '../../runner/counterexamples/index.js'
@@ -21,18 +21,17 @@ const STEPS_MAX = 60_000
 /** The steps whose lines and conditions a page holds. */
 const CODE_STEPS_MAX = 300
 
-const isEndless = ({ lasso, verdict }: Trace): boolean => lasso !== undefined || verdict === 'unknown'
+/** Finite continuations say nothing about liveness, or about a script. */
+const hasNoAlternatives = ({ lasso, verdict, property }: Trace): boolean =>
+  lasso !== undefined || verdict === 'unknown' || isScript(property)
 
-/**
- * Computes the alternatives at each step. Returns `undefined` for an endless run, since finite continuations say nothing about
- * liveness.
- */
+/** Computes the alternatives at each step, if the trace has any. */
 function alternativesIn(
   trace: Trace,
   { protocol, property }: Pick<TracedModel, 'protocol' | 'property'>,
   file: string,
 ) {
-  if (isEndless(trace)) return undefined
+  if (hasNoAlternatives(trace)) return undefined
   const system = systemOf(trace, protocol)
   const run = replayOnModel(system, trace, file)
   const judge = new Judge(system)
@@ -92,7 +91,7 @@ async function buildReport(trace: Trace, file: string, modelFile: string | undef
   const alternatives = await tryWithModel(() => (model === undefined ? undefined : alternativesIn(trace, model, file)))
   const lacking = [
     ...(report === undefined && isHistoryProperty(trace.property) ? [NO_EVIDENCE] : []),
-    ...(alternatives === undefined && !isEndless(trace) ? [NO_ALTERNATIVES] : []),
+    ...(alternatives === undefined && !hasNoAlternatives(trace) ? [NO_ALTERNATIVES] : []),
   ]
   const notes = model === undefined ? [] : notesOnTrace(model, trace)
   const full = {
@@ -102,7 +101,7 @@ async function buildReport(trace: Trace, file: string, modelFile: string | undef
     missing: lacking,
   }
   // If the model cannot replay the trace, stepping through it would be meaningless.
-  const modelMatches = alternatives !== undefined || isEndless(trace)
+  const modelMatches = alternatives !== undefined || hasNoAlternatives(trace)
   return { report: full, model: modelMatches ? model : undefined }
 }
 

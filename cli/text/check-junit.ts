@@ -2,6 +2,7 @@
  * `check --junit`: one test suite per target, and one test case per property or planted bug. The report has a failure or
  * an error if and only if the exit code is not 0.
  */
+import { isScript } from '../../kernel/base/property-kinds/index.js'
 import {
   type CheckContext,
   type CheckedProperty,
@@ -120,7 +121,11 @@ function problemOf(
   const { name, verdict, reason = '', expected } = property
   // A check that bailed has a failure elsewhere.
   if (isSkippedByBail(property)) return { element: 'skipped', type: 'unknown', message: reason }
-  if (verdict === 'unknown') return { element: 'error', type: 'unknown', message: `unknown: ${reason}` }
+  if (verdict === 'unknown') {
+    const run = isScript(property) ? outcome.counterexamples.get(name) : undefined
+    const details = run && { details: renderTrace(run, { ...PLAIN_RENDERING, summary: summaryOption() }) }
+    return { element: 'error', type: 'unknown', message: `unknown: ${reason}`, ...details }
+  }
   if (property.inherited?.status === 'unknown' && basis === 'expectation')
     return { element: 'error', type: 'unknown', message: `unknown: ${property.inherited.reason}` }
   if (verdict === 'valid') {

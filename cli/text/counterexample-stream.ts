@@ -1,4 +1,5 @@
 /** The counterexamples of a check as text, in the order in which they are found. A target gets at most one diagram. */
+
 import type { CheckContext, TargetOutcome, ViolationsSoFar } from '../../runner/check/index.js'
 import { configName, type Target } from '../../runner/loading/index.js'
 import {
@@ -8,6 +9,7 @@ import {
   type SharedRun,
   unexpectedRuns,
 } from './counterexample-text.js'
+import { scriptRuns, scriptsText } from './script-text.js'
 import type { Style } from './style.js'
 
 type Files = ReadonlyMap<string, string> | undefined
@@ -67,7 +69,20 @@ export class CounterexampleStream {
   /** Returns the remaining counterexamples, and a blank line if the check had any. */
   end(outcomes: readonly TargetOutcome[], files: CheckContext['files']): string {
     const remaining = outcomes.map((outcome) => this.next(outcome, files.get(outcome), true))
-    return remaining.join('') + (this.#current === undefined ? '' : '\n')
+    return remaining.join('') + (this.#current === undefined ? '' : '\n') + this.#scriptsText(outcomes)
+  }
+
+  /** A script that fails in several configurations of its suite is drawn for the first. */
+  #scriptsText(outcomes: readonly TargetOutcome[]): string {
+    const all = outcomes.flatMap((outcome) =>
+      scriptRuns(outcome).map((trace) => ({ suite: outcome.target.suite, trace })),
+    )
+    const runs = all.flatMap(({ suite, trace }, i) =>
+      all.findIndex((other) => other.suite === suite && other.trace.property.name === trace.property.name) === i
+        ? trace
+        : [],
+    )
+    return this.options.isQuiet || runs.length === 0 ? '' : `${scriptsText(runs, this.options.style)}\n`
   }
 
   hasDrawn(target: Target): boolean {

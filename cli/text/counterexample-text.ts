@@ -1,7 +1,7 @@
 /** Prints a target's counterexamples: the first as a diagram, the others as one line each. */
 
 import { isFiniteViolation } from '../../explore/analyses/causes/index.js'
-import { isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
+import { isQuiescenceProperty, isScript } from '../../kernel/base/property-kinds/index.js'
 import { type AdvisedOutcome, counterexampleNotes } from '../../runner/counterexamples/index.js'
 import { expected, type Target } from '../../runner/loading/index.js'
 import { faultlineCommand, isVerbose } from '../../runner/platform/index.js'
@@ -41,7 +41,8 @@ export function groupBySchedule(
   isFirst: (property: string) => boolean,
 ): SharedRun[] {
   const groups = new Map<string, { names: string[]; trace: Trace }>()
-  const all = [...counterexamples]
+  // The run of a script violates nothing, and is drawn by itself.
+  const all = [...counterexamples].filter(([, { property }]) => !isScript(property))
   for (const [name, trace] of [...all.filter(([name]) => isFirst(name)), ...all.filter(([name]) => !isFirst(name))]) {
     const run = runKeyOf(trace)
     const group = groups.get(run)

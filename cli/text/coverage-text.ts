@@ -1,7 +1,7 @@
 /** The coverage section of the text report. */
 
 import type { CoverageReport } from '../../explore/index.js'
-import { isReachability } from '../../kernel/base/property-kinds/index.js'
+import { isReachability, isScript } from '../../kernel/base/property-kinds/index.js'
 import { type ModelTerms, modelKind } from '../../kernel/index.js'
 import { isBound } from '../../kernel/system/index.js'
 import type { CheckContext, TargetOutcome } from '../../runner/check/index.js'
@@ -117,7 +117,7 @@ function notTriedLine({ budgets, runs }: CoverageReport, { atMost }: Style): Lab
 }
 
 function sometimesLine(properties: TargetOutcome['properties']): LabelledLine[] {
-  const all = properties.filter(isReachability)
+  const all = properties.filter((each) => isReachability(each) && !isScript(each))
   if (all.length === 0) return []
   const missed = all.filter(({ verdict }) => verdict !== 'valid').map((property) => `'${propertyTitle(property)}'`)
   const text =

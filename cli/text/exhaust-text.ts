@@ -9,7 +9,7 @@ import {
   nameEndingViolation,
   type SearchReport,
 } from '../../explore/exhaustive/index.js'
-import { isLiveness, isReachability } from '../../kernel/base/property-kinds/index.js'
+import { isLiveness, isReachability, isScript } from '../../kernel/base/property-kinds/index.js'
 import { modelKind } from '../../kernel/index.js'
 import {
   assumptionPhrases,
@@ -35,7 +35,7 @@ import {
   sizeText,
   symbolicSearchHint,
 } from '../../runner/exhaust/index.js'
-import type { Target } from '../../runner/loading/index.js'
+import { hasOnlyScripts, type Target } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import type { Trace } from '../../traces/index.js'
@@ -50,6 +50,7 @@ import { neverRanLine } from './never-ran-text.js'
 import { resumeStep, stepsThatCheck } from './next-commands.js'
 import { scopeSentence } from './scope-sentence.js'
 import { sampledProgress } from './scope-text.js'
+import { scriptRuns, scriptsText } from './script-text.js'
 import type { Style } from './style.js'
 import { diagramsText, interruptionText, isRefused, symbolicPhrases } from './symbolic-text.js'
 import { targetHeading, verdictLines } from './verdict-rows.js'
@@ -84,6 +85,7 @@ export function exhaustText(
   )
   return [
     shown.length === 0 ? '' : counterexamplesText(shown, outcome, context.files, style),
+    flags.quiet ? '' : scriptsText(scriptRuns(outcome, hasOnlyScripts(target)), style),
     `${lines.join('\n')}\n`,
     [...changeLines([outcome], style), ...scope].map((line) => `${line}\n`).join(''),
     warningsText([outcome], style),
@@ -146,6 +148,7 @@ function findingText(property: Property, outcome: ExhaustOutcome): string {
   if (verdict === 'unknown') return `unknown: ${reason}`
   if (verdict === 'invalid') return violatedText(property, outcome) + expectedText(property, outcome)
   if (isLiveness({ kind })) return livenessPassText(property)
+  if (isScript({ kind })) return `followed in ${count(length!, 'step')}`
   if (isReachability({ kind }) && outcome.report?.order === 'symbolic') return 'reached'
   if (isReachability({ kind })) return `reached in ${count(length!, 'step')}`
   if (property.probedStates !== undefined)
@@ -161,6 +164,8 @@ function violatedText(property: Property, { report, counterexamples }: ExhaustOu
   if (trace?.verdict === 'unknown') return 'violated and makes no progress in another run'
   if (isLiveness({ kind }) || trace?.lasso !== undefined) return `violated in ${lassoText(trace, length!)}`
   const threw = thrownText({ verdict, ...(reason === undefined ? {} : { reason }) })
+  if (property.fromScript !== undefined)
+    return `violated in ${count(length!, 'step')} (found from the script '${property.fromScript}')${threw}`
   const isShortest = report?.order === 'breadth-first' && (trace === undefined || trace.minimality === 'shortest')
   return `violated in ${count(trace?.steps.length ?? length!, 'step')}${isShortest ? ' (the shortest)' : ''}${threw}`
 }
@@ -208,6 +213,7 @@ export function searchPhrases(outcome: ExhaustOutcome, atMost: string): string[]
 }
 
 function extentPhrases({ report, interrupted, target }: ExhaustOutcome, hasStatistics: boolean): string[] {
+  if (!report && hasOnlyScripts(target)) return ['only the ways to follow the script']
   if (!report) return [`no state was judged: ${interrupted ?? 'an assertion failed in init'}`]
   if (report.order === 'symbolic') return symbolicPhrases(report)
   return [

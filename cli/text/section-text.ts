@@ -1,6 +1,6 @@
 /** The section of the `check` report for a whole suite: one line per configuration, and one for its planted bugs. */
 
-import { isLiveness, isReachability } from '../../kernel/base/property-kinds/index.js'
+import { isLiveness, isReachability, isScript } from '../../kernel/base/property-kinds/index.js'
 import { protocolName } from '../../kernel/index.js'
 import { levelsAmong } from '../../properties/oracles/lattices/index.js'
 import {
@@ -170,6 +170,7 @@ function plantedText(outcome: TargetOutcome): string {
   const by = findTitle(target.suite.properties, target.caughtBy!)
   if (found === undefined) return `planted bug not checked: '${by}' does not apply in ${configName(target)}`
   if (found.verdict !== 'invalid') return `planted bug not caught by '${by}'${found.reason ? `: ${found.reason}` : ''}`
+  if (isScript(found)) return `planted bug caught by '${by}': ${found.reason}`
   return `planted bug caught by '${by}' (${originText(outcome, found)}, ${configName(target)})${thrownText(found)}`
 }
 
@@ -195,7 +196,9 @@ function resultTexts(outcome: TargetOutcome, width: number): string[] {
     ...missing.map(
       (each) => `'${propertyTitle(each)}' ${passText(outcome, each)}${missingViolationText(each, outcome)}`,
     ),
-    ...known.filter((each) => !isVerbose() && thrownText(each) !== '').map((each) => violationText(outcome, each)),
+    ...known
+      .filter((each) => !isVerbose() && !isScript(each) && thrownText(each) !== '')
+      .map((each) => violationText(outcome, each)),
     ...unknownTexts(outcome),
   ]
   const summary = joinWithin([...passedTexts(outcome), ...knownTexts(outcome, known)], width)
@@ -208,7 +211,7 @@ function resultTexts(outcome: TargetOutcome, width: number): string[] {
         return `'${propertyTitle(each)}' ${cut}${passText(outcome, each)}${inheritedNote(each)}`
       }),
   ]
-  const showsSummary = isVerbose() || unexpected.every(({ lemma }) => lemma)
+  const showsSummary = isVerbose() || unexpected.every((each) => each.lemma || isScript(each))
   return [...problems, ...(showsSummary ? summary : []), ...(isVerbose() ? details : [])]
 }
 
@@ -227,6 +230,7 @@ function violationText(outcome: TargetOutcome, property: CheckedProperty): strin
       : property.lemma
         ? 'violated lemma'
         : 'violated'
+  if (isScript(property)) return `${label}: '${propertyTitle(property)}': ${property.reason}${inheritedNote(property)}`
   const why = `${thrownText(property)}${inheritedNote(property)}${because === undefined ? '' : `: ${because}`}`
   return `${label}: '${propertyTitle(property)}' (${originText(outcome, property)})${why}`
 }
@@ -252,15 +256,17 @@ export const areAllPassesProved = (outcome: TargetOutcome): boolean =>
 function passedTexts(outcome: TargetOutcome): string[] {
   const passes = passesOf(outcome)
   const unproved = passes.filter((each) => !isPassProved(outcome, each))
-  const reached = outcome.properties.filter((each) => isReachability(each) && each.verdict === 'valid').length
+  const witnessed = outcome.properties.filter((each) => isReachability(each) && each.verdict === 'valid')
+  const followed = witnessed.filter(isScript).length
   const word = hasCutPass(outcome) ? CUT_SHORT : 'passed'
   const counts: [number, string][] = [
     [passes.length - unproved.length, 'proved'],
     [unproved.length, unproved.every(isLiveness) ? word : `${word} (${count(outcome.runs, 'run')})`],
-    [passes.length === 0 ? reached : 0, 'reached'],
+    [passes.length === 0 ? witnessed.length - followed : 0, 'reached'],
   ]
   const parts = counts.filter(([n]) => n > 0).map(([n, text], i) => `${i === 0 ? count(n, 'property') : n} ${text}`)
-  return parts.length === 0 ? [] : [parts.join(', ') + asBaseText(outcome)]
+  const scripts = followed === 0 ? [] : [`${count(followed, 'script')} followed`]
+  return [...(parts.length === 0 ? [] : [parts.join(', ') + asBaseText(outcome)]), ...scripts]
 }
 
 /** Levels are summarised by the strongest that holds. */

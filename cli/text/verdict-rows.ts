@@ -1,7 +1,7 @@
 /** The verdicts of one target, for `check` and `exhaust`: failures first, and equal results folded into one line. */
 
 import type { PropertyVerdict } from '../../explore/index.js'
-import { isReachability, isStepProperty } from '../../kernel/base/property-kinds/index.js'
+import { isReachability, isScript, isStepProperty } from '../../kernel/base/property-kinds/index.js'
 import { configName, type Target } from '../../runner/loading/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import { outcomeIn, type PropertyOutcome } from '../../runner/summary/index.js'
@@ -23,7 +23,7 @@ export interface VerdictSource<Property extends PropertyVerdict> {
 
 /** Minimum number of properties that share one line. */
 const FOLDED_MIN = 5
-const PASS_WORDS = ['proved', 'passed', 'reached'] as const
+const PASS_WORDS = ['proved', 'passed', 'reached', 'followed'] as const
 
 export const targetHeading = (target: Target, { colors, dot }: Style): string =>
   `${colors.bold(target.name)} ${dot} ${configName(target)}`
@@ -46,7 +46,7 @@ export function verdictLines<Property extends PropertyVerdict>(
 ): string[] {
   const { target, properties, isCutShort = () => false } = source
   const wordOf = (each: Property): string =>
-    isReachability(each) ? 'reached' : source.isProved(each) ? 'proved' : 'passed'
+    isScript(each) ? 'followed' : isReachability(each) ? 'reached' : source.isProved(each) ? 'proved' : 'passed'
   const folded = (alike: Property[], min = FOLDED_MIN): Property[] => (isVerbose() || alike.length < min ? [] : alike)
   const plain = properties.filter(
     (each) => each.verdict === 'valid' && outcomeIn(target, each) !== 'missing-violation' && !each.inherited,

@@ -9,7 +9,6 @@ import {
 } from '../../kernel/base/property-kinds/index.js'
 import { type AnyView, KernelBug, type Run, viewOf } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
-import type { StateProperty } from '../../properties/internal.js'
 import {
   citedSteps,
   citeStep,
@@ -78,7 +77,7 @@ const readerOf = (run: Run, property: PredicateProperty, judge: Judge): ((view: 
 
 export function reachedTrace(
   run: Run,
-  property: StateProperty<AnyView>,
+  property: PredicateProperty,
   context: Omit<TraceContext, 'property' | 'why' | 'verdict'>,
 ): Trace {
   return withoutStartStep(

@@ -45,6 +45,10 @@ export interface PropertyVerdict {
   readonly cause?: UnknownCause
   /** Index of the first run that decided the property, or that made no progress. */
   readonly run?: number
+  /** For a script that was not followed: the first line that failed, from 1. */
+  readonly failedLine?: number
+  /** For a violation: the name of the script along which, or after which, it was found. */
+  readonly fromScript?: string
 }
 
 /** The fields of a verdict that identify its property. */

@@ -35,7 +35,7 @@ const judges = new WeakMap<System, Judge>()
 export function assertHolds(run: Run, property: Property<never>): void {
   const known = property as unknown as AnyProperty
   if (isReachability(known))
-    throw new TypeError(`expected a property that a run can violate, got the sometimes '${known.name}'`)
+    throw new TypeError(`expected a property that a run can violate, got the ${known.kind} '${known.name}'`)
   if (isLiveness(known))
     throw new TypeError(
       `expected a property that a run can violate, got the ${known.kind} '${known.name}': no run that ends can`,

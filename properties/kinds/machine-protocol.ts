@@ -1,5 +1,5 @@
 /** Adapts a machine suite to a protocol suite, whose properties read the single node that runs the machine. */
-import { isInvariant, isLiveness, isStepProperty } from '../../kernel/base/property-kinds/index.js'
+import { isInvariant, isLiveness, isScript, isStepProperty } from '../../kernel/base/property-kinds/index.js'
 import type { AnyView } from '../../kernel/index.js'
 import type { AnyMachine } from '../../kernel/machine/index.js'
 import { MACHINE_NODE, protocolOf, runningMachineFor } from '../../kernel/machine-adapter/internal.js'
@@ -55,6 +55,11 @@ export function adaptProperty(machine: AnyMachine, property: MachineProperty<nev
     // A step property is judged on the machine's own states, and `holds` only identifies it.
     holds: isStepProperty(property) ? holds : asked(holds),
     ...('from' in property ? { from: property.from === null ? null : asked(property.from) } : {}),
+    ...(isScript(property) && {
+      lines: property.lines.map((line) =>
+        'until' in line ? { ...line, until: adaptProperty(machine, line.until as MachineProperty<never>) } : line,
+      ),
+    }),
     ...(bindings && {
       bindings: ({ config }: ForEachScope) =>
         bindings({ config }).map((each) => {

@@ -1,18 +1,19 @@
 /** A machine suite: a plain machine and its properties. */
 import { announce, listText } from '../../kernel/base/index.js'
-import { isLiveness, type JudgedOn, PROPERTY_KINDS } from '../../kernel/base/property-kinds/index.js'
+import { isLiveness, isScript, type JudgedOn, PROPERTY_KINDS } from '../../kernel/base/property-kinds/index.js'
 import { ModelError, unknownNameError } from '../../kernel/index.js'
 import type { AnyMachine, Machine, MachineView, Variables } from '../../kernel/machine/index.js'
 import { fileCalling } from './caller.js'
 import { withConfigNames } from './conditions.js'
 import { configsNamedBy } from './expectation.js'
-import type { LivenessProperty, Property, StateProperty, StepProperty } from './property-types.js'
+import type { LivenessProperty, Property, ScriptProperty, StateProperty, StepProperty } from './property-types.js'
 
-/** An invariant, or a reachability, step or liveness property. A machine has no clients and no quiescent states. */
+/** An invariant, a script, or a reachability, step or liveness property. A machine has no clients and no quiescent states. */
 export type MachineProperty<View> =
   | (StateProperty<View> & { readonly kind: 'always' | 'sometimes' })
   | StepProperty<View>
   | LivenessProperty<View>
+  | ScriptProperty<View>
 
 export interface MachineSuite {
   readonly machine: AnyMachine
@@ -27,6 +28,7 @@ const MACHINES_HAVE: Readonly<Record<JudgedOn, boolean>> = {
   histories: false,
   steps: true,
   behaviours: true,
+  scripts: true,
 }
 
 function unsupportedKindError(machine: string, { kind, name }: Pick<Property<never>, 'kind' | 'name'>): ModelError {
@@ -58,7 +60,7 @@ export function machineSuite<C extends object, V extends Variables>(
   return announce('suite', machineSuite, { machine, properties: checked, file: fileCalling(machineSuite) })
 }
 
-/** Returns the properties that apply to a named configuration, or all of them for `null`. */
+/** Returns the properties that apply to a named configuration, or all of them for `null`. Scripts are left out. */
 export function machinePropertiesFor({ properties }: MachineSuite, config: string | null): MachineProperty<never>[] {
-  return properties.filter(({ only }) => config === null || !only || only.includes(config))
+  return properties.filter((each) => !isScript(each) && (config === null || !each.only || each.only.includes(config)))
 }

@@ -36,7 +36,27 @@ export interface HistoryProperty<View> extends Common<View> {
   readonly checker: HistoryChecker
 }
 
-export type Property<View> = StateProperty<View> | HistoryProperty<View> | StepProperty<View> | LivenessProperty<View>
+/** One event that matches `pattern`, or the steps up to the first state that satisfies `until`. */
+export type DeclaredLine<View> =
+  | { readonly pattern: Readonly<Record<string, unknown>> }
+  | { readonly among: readonly string[] | undefined; readonly until: StateProperty<View> }
+
+export interface ScriptProperty<View> extends Common<View> {
+  readonly kind: 'script'
+  /** False in every state: only a run can follow a script. */
+  readonly holds: Predicate<View>
+  /** @internal */
+  readonly lines: readonly DeclaredLine<View>[]
+}
+
+export type AnyScript = ScriptProperty<AnyView>
+
+export type Property<View> =
+  | StateProperty<View>
+  | HistoryProperty<View>
+  | StepProperty<View>
+  | LivenessProperty<View>
+  | ScriptProperty<View>
 /** A property with its view type erased. */
 export type AnyProperty = Property<AnyView>
 

@@ -1,5 +1,7 @@
 /** Adds the code behind its counterexamples to the outcome of a check or a search. */
+
 import type { PropertyVerdict } from '../../explore/index.js'
+import { isScript } from '../../kernel/base/property-kinds/index.js'
 import type { Trace, TraceCode } from '../../traces/index.js'
 import type { Target } from '../loading/targets.js'
 import { optionalPart } from '../platform/optional-part.js'
@@ -33,7 +35,7 @@ export async function addCode<Outcome extends Violations>(
     ? properties
     : []) {
     const trace = counterexamples.get(property.name)
-    if (trace === undefined || !isShown(property, outcome)) continue
+    if (trace === undefined || isScript(property) || !isShown(property, outcome)) continue
     if (!known.has(trace) && stop.reason() === undefined) {
       const job = pool.run({ type: 'code', reference: target.reference, trace })
       const result = await optionalPart('the source lines', awaitJob(pool, job, stop))

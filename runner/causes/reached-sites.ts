@@ -17,6 +17,8 @@ const WATCHED: ReadonlySet<Job['type']> = new Set([
   'scopes',
   'deadlines',
   'guided',
+  'followScript',
+  'continueScript',
   'lassos',
   'exhaust',
   'replayWitnesses',

@@ -2,8 +2,10 @@
  * `--bail`: a check ends at its first unexpected violation. "First" is by the order of the rounds, the targets and their
  * runs, not by time, so the result is the same for any number of workers.
  */
+
 import type { PropertyVerdict } from '../../explore/index.js'
 import { Ledger, type LedgerFact } from '../../explore/verdicts/ledger/index.js'
+import { isScript } from '../../kernel/base/property-kinds/index.js'
 import type { Target } from '../loading/targets.js'
 import { concludeTarget, noWork, type TargetOutcome } from './target-outcome.js'
 
@@ -14,8 +16,9 @@ export const BAIL = {
   reason: 'not checked to the end: --bail stopped at the first violation',
 } as const satisfies LedgerFact
 
+/** A script that is impossible does not count, because it must not end the work on anything else. */
 export const hasUnexpectedViolation = (properties: readonly PropertyVerdict[]): boolean =>
-  properties.some(({ verdict, expected }) => verdict === 'invalid' && expected === 'holds')
+  properties.some((each) => each.verdict === 'invalid' && each.expected === 'holds' && !isScript(each))
 
 /** Without `--bail`, only this makes further searches pointless. After a violated lemma, the contract is still open. */
 export const breaksContract = (properties: readonly PropertyVerdict[]): boolean =>

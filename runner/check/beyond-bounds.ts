@@ -49,7 +49,12 @@ export async function checkBeyondBounds(
   const proved = properties.flatMap((each) =>
     each.expected === 'holds' && holdsInAllStates(outcome, each) ? each.name : [],
   )
-  const wider = { ...target, properties: target.properties.filter(({ name }) => proved.includes(name)), notSampled: [] }
+  const wider = {
+    ...target,
+    properties: target.properties.filter(({ name }) => proved.includes(name)),
+    notSampled: [],
+    scripts: [],
+  }
   const round: SamplingPlan = {
     ...plan,
     ...{ start: 0, runs: firstRound.runs, searchStates: firstRound.states, proofStates: firstRound.states },

@@ -83,6 +83,8 @@ export class CheckState implements PhaseContext {
   readonly guidedProgress = { safety: new GuidedProgress(), liveness: new GuidedProgress() }
   /** The budget of the longest direct runs so far; undefined if the check makes none. */
   directSteps: number | undefined
+  /** The steps of the last search from each script; undefined before the scripts are followed. */
+  scriptSteps: number | undefined
   /** The whole budgets, and the part of them that is due by now. */
   plan: SamplingPlan
   round: Round

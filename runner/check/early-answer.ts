@@ -1,5 +1,7 @@
 /** Decides whether a target can end before its budgets are spent, without leaving a result unknown that more work might decide. */
+
 import { outgrownLemmas } from '../../explore/verdicts/unexercised/index.js'
+import { isScript } from '../../kernel/base/property-kinds/index.js'
 import { isHarmlessBug } from '../summary/index.js'
 import { breaksContract, hasUnexpectedViolation } from './bail.js'
 import type { CheckState } from './check-state.js'
@@ -16,7 +18,9 @@ export const isBeyondQuick = ({ plan, rounds }: CheckState): boolean =>
 /** The first round of `--bail` is only a probe. A missing witness, or a fault that never occurred, may still come with more work. */
 export function hasAnswer(state: CheckState, outcome: TargetOutcome): boolean {
   if (state.plan.bail && state.round.isFirst) return false
-  const { target, properties } = outcome
+  const { target } = outcome
+  // A script has its whole budget in the first round, so more rounds cannot help it.
+  const properties = outcome.properties.filter((each) => !isScript(each) || each.name === target.caughtBy)
   if (state.plan.bail ? hasUnexpectedViolation(properties) : breaksContract(properties)) return true
   // Further rounds do not repeat a comparison with the base.
   if (properties.some(({ inherited }) => inherited?.status === 'unknown')) return true

@@ -131,7 +131,7 @@ export const CHECK_OPTIONS = {
         see: 'modelling/variants.md#comparing-two-protocols',
       },
     ),
-    show: flagOnly(text, 'draw a shortest run that reaches this `sometimes` property'),
+    show: flagOnly(text, 'draw a shortest run that reaches this `sometimes`, or the run of this script'),
     ...SHARD_OPTION,
   }),
 }

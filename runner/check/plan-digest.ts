@@ -11,7 +11,10 @@ export function planDigest(targets: readonly Target[]): string {
     configName(target),
     target.protocol.definition.configs,
     target.protocol.definition.runtime?.sourceDigest,
-    [...target.properties, ...(target.notSampled ?? [])].map((property) => [property.name, expected(target, property)]),
+    [...target.properties, ...(target.notSampled ?? []), ...(target.scripts ?? [])].map((property) => [
+      property.name,
+      expected(target, property),
+    ]),
   ])
   const text = JSON.stringify(described, (_, value: unknown) => (typeof value === 'bigint' ? String(value) : value))
   return createHash('sha256').update(text).digest('hex')

@@ -4,7 +4,7 @@ import type { ReductionDeclaration } from '../../explore/exhaustive/explicit/red
 import { toModel } from '../../explore/exhaustive/model/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import type { Ledger } from '../../explore/verdicts/ledger/index.js'
-import { isLiveness, isReachability, isSafety } from '../../kernel/base/property-kinds/index.js'
+import { isLiveness, isReachability, isSafety, isScript } from '../../kernel/base/property-kinds/index.js'
 import { isShipped } from '../../kernel/index.js'
 import { levelsAmong, type Strongest, strongestDecided } from '../../properties/oracles/lattices/index.js'
 import type { Target } from '../loading/targets.js'
@@ -48,12 +48,14 @@ export function areAllProved<Verdict extends PropertyVerdict>(
 const restsOnAssumption = ({ protocol }: Target, declarations: readonly ReductionDeclaration[] = []): boolean =>
   !isShipped(protocol) && declarations.some(({ status }) => status === 'assumed')
 
-/** Whether no further run could change the verdict of a property other than liveness. */
+/** Whether no further run could change the verdict of a property other than liveness. None changes that of a script. */
 export function isSafetySettled({ target, searched, properties, ledger }: TargetOutcome): boolean {
   const isTrusted = !restsOnAssumption(target, searched?.requested.declarations)
   const isProved = (each: PropertyVerdict): boolean =>
     isTrusted && isSearchedOut(ledger, each) && (isReachability(each) || each.verdict === 'valid')
-  return properties.every((each) => isLiveness(each) || ledger.hasWitness(each.name) || isProved(each))
+  return properties.every(
+    (each) => isLiveness(each) || isScript(each) || ledger.hasWitness(each.name) || isProved(each),
+  )
 }
 
 export const isTargetProved = (outcome: TargetOutcome): boolean =>
@@ -74,7 +76,7 @@ export const isUnprovedPass = (outcome: TargetOutcome, property: CheckedProperty
 function hasViolationEndedSearches({ properties, target, isCutByOtherConfig }: TargetOutcome): boolean {
   const endsSearches = ({ name, verdict, expected, lemma }: PropertyVerdict): boolean =>
     verdict === 'invalid' && ((expected === 'holds' && !lemma) || name === target.caughtBy)
-  return isCutByOtherConfig === true || properties.some(endsSearches)
+  return isCutByOtherConfig === true || properties.some((each) => !isScript(each) && endsSearches(each))
 }
 
 /** The strongest levels that passed. There is no answer if the check of one of them was cut short. */

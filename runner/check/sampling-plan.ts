@@ -1,10 +1,12 @@
 /** The budgets of a check: those that flags give, and the defaults, which the configurations of a file share. */
+
 import { DEFAULT_RECHECK, QUICK_RECHECK, type RecheckBudget } from '../../explore/analyses/advice/index.js'
 import { DEPTH_DEFAULT, schedulerDefault, schedulerNamed, schedulers } from '../../explore/index.js'
 import { isSampledConfig } from '../../properties/internal.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
 import { isGeneral, type Target, type TargetGroup } from '../loading/targets.js'
 import { unknownName } from '../platform/errors.js'
+import { type ScriptPlan, scriptPlan } from '../scripts/index.js'
 import { budgetPerRun, PHASE_BUDGETS, THOROUGH_FACTOR } from './budgets.js'
 import { type GuidedPlan, guidedPlan, SHARING_ALL_STRATEGIES_MAX } from './guided/plan.js'
 import { type CheckFlags, RUNS_DEFAULT } from './options.js'
@@ -55,6 +57,8 @@ export interface SamplingPlan {
   readonly hasLateRuns?: boolean
   /** Absent if guided search is disabled. */
   readonly guided?: GuidedPlan | undefined
+  /** Absent if no script is followed. */
+  readonly scripts?: ScriptPlan | undefined
   /** Absent if all work is done in one round. */
   readonly firstRound: RoundLimits | undefined
   /** Replaces the limits of the first round, after which a target ends unless its result would be unknown. */
@@ -297,6 +301,7 @@ function samplingPlan(flags: CheckFlags, targets: readonly Target[], effort: Eff
       factor,
       cost,
     }),
+    scripts: flags.path === undefined ? scriptPlan({ ...flags, cost, factor }) : undefined,
     quick: flags.quick ? quickLimits(flags, cost, effort.hasCheapRuns ? 1 : cost) : undefined,
     firstRound: !isOneRound ? firstRound : defersSearches ? { ...firstRound, runs: unshared.runs } : undefined,
     endsEarly: flags.runs === undefined,

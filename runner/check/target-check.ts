@@ -2,7 +2,7 @@
 
 import { runPhases } from '../../explore/verdicts/ledger/index.js'
 import { shownNames } from '../../kernel/base/index.js'
-import { isReachability } from '../../kernel/base/property-kinds/index.js'
+import { isReachability, isScript } from '../../kernel/base/property-kinds/index.js'
 import { propertyTitle } from '../../traces/index.js'
 import { configName } from '../loading/targets.js'
 import { announceFinding } from '../platform/activity/index.js'
@@ -126,6 +126,7 @@ function extraRoundNotice(state: CheckState): string {
   const goals = state.outcome().properties.flatMap((property) => {
     const { verdict, expected, kind } = property
     const title = `'${propertyTitle(property)}'`
+    if (isScript(property)) return []
     if (verdict === 'valid') return expected === 'refuted' ? `the expected violation of ${title}` : []
     if (verdict !== 'unknown') return []
     return isReachability({ kind }) ? `a run that reaches ${title}` : `a verdict on ${title}`

@@ -117,7 +117,7 @@ export const noWork = (target: Target, checked = allProperties(target)): TargetW
 export function concludeTarget(work: TargetWork, ledger: Ledger): TargetOutcome {
   const { target, checked } = work
   const { defaultExpectation } = toModel(target.protocol)
-  const declared = checked
+  const declared = [...checked, ...(target.scripts ?? [])]
     .map((each) => ledger.verdict(each, expected(target, each) ?? (isLiveness(each) ? defaultExpectation : null)))
     .map((each) => withExpectedUnreachability(target, each, ledger))
   const hasFailedAssertion = isAssertionsProperty(target.suite, ASSERTIONS_HOLD) && ledger.hasWitness(ASSERTIONS_HOLD)
@@ -127,7 +127,7 @@ export function concludeTarget(work: TargetWork, ledger: Ledger): TargetOutcome 
         ...declared.filter(({ name }) => name !== ASSERTIONS_HOLD),
       ]
     : declared
-  const counterexamples = new Map(verdicts.flatMap((each) => entryOf(each.name, ledger.finding(each)?.trace)))
+  const counterexamples = new Map(verdicts.flatMap((each) => entryOf(each.name, shownTrace(ledger, each))))
   const properties = verdicts.map((each) => settleExpectation(target, each, ledger.about(each.name).comparison))
   const error = ledger.error?.error
   // A missing tool ends the phases like any error, but the result reports it as an interruption.
@@ -143,6 +143,10 @@ function withExpectedUnreachability(target: Target, found: LedgerVerdict, ledger
     return found
   return { ...decided, verdict: 'invalid', reason: ledger.about(found.name).searched!.gap!.reason }
 }
+
+/** A script that was not followed shows the run up to the line that failed. */
+const shownTrace = (ledger: Ledger, found: LedgerVerdict): Trace | undefined =>
+  found.failedLine === undefined ? ledger.finding(found)?.trace : ledger.about(found.name).script?.trace
 
 const entryOf = (name: string, trace: Trace | undefined): [string, Trace][] => (trace ? [[name, trace]] : [])
 

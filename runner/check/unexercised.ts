@@ -12,6 +12,7 @@ import {
   unsupportedProperties,
   waivedLemmas,
 } from '../../explore/verdicts/unexercised/index.js'
+import { isScript } from '../../kernel/base/property-kinds/index.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
 import type { Target } from '../loading/targets.js'
 import { wireTarget } from '../loading/wire-target.js'
@@ -32,7 +33,8 @@ export function unexercisedBy<Verdict extends PropertyVerdict>(
   { activity, facts = [], unreachable = [], ...extent }: Observed,
   omitted: Target['properties'] = [],
 ): { readonly checked: Verdict[]; readonly unexercised: Unexercised[] } {
-  const { target, properties } = outcome
+  const { target } = outcome
+  const properties = outcome.properties.filter((each) => !isScript(each))
   const untranslated = untranslatedProperties(target, properties, facts)
   const unsupported = [...(outcome.unsupported ?? []), ...untranslated]
   const checked = properties.filter(({ name }) => !untranslated.some(({ property }) => property.name === name))
@@ -48,7 +50,10 @@ export function unexercisedBy<Verdict extends PropertyVerdict>(
   ]
   const outgrown = target.caughtBy === null ? outgrownLemmas(target.suite, checked, unreachable) : []
   return {
-    checked: checked.filter(({ name }) => !outgrown.some(({ names }) => names.includes(name))),
+    checked: [
+      ...checked.filter(({ name }) => !outgrown.some(({ names }) => names.includes(name))),
+      ...outcome.properties.filter(isScript),
+    ],
     unexercised: [...unexercised, ...outgrown, ...waivedLemmas(target.suite)],
   }
 }

@@ -5,7 +5,7 @@
 
 import { consistencyLevels, impliesConsistency } from '../../checkers/consistency/index.js'
 import { implies, isolationLevels } from '../../checkers/isolation/levels/index.js'
-import { isReachability } from '../../kernel/base/property-kinds/index.js'
+import { isReachability, isScript } from '../../kernel/base/property-kinds/index.js'
 import { levelsAmong } from '../../properties/oracles/lattices/index.js'
 import type { Trace } from '../../traces/index.js'
 import { wireTarget } from '../loading/wire-target.js'
@@ -43,7 +43,7 @@ export async function witnessesOf(
     const wire = wireTarget(target, faults, scheduler)
     return properties.flatMap((property) => {
       const { name, verdict, run } = property
-      if ((run === undefined && verdict !== 'valid') || !isWanted(outcome, property)) return []
+      if (isScript(property) || (run === undefined && verdict !== 'valid') || !isWanted(outcome, property)) return []
       const request = { seed, depth, property: name }
       const job: Job & { readonly type: 'witness' | 'counterexample' } =
         verdict === 'valid'
@@ -54,11 +54,15 @@ export async function witnessesOf(
     })
   })
   const found = new Map<TargetOutcome, Map<string, Trace>>()
-  for (const { outcome, name, result } of await Promise.all(jobs)) {
-    if (result === undefined || !('answer' in result) || result.answer === null) continue
-    const own = found.get(outcome) ?? new Map<string, Trace>()
-    found.set(outcome, own.set(name, result.answer))
-  }
+  const add = (outcome: TargetOutcome, name: string, trace: Trace): void =>
+    void found.set(outcome, (found.get(outcome) ?? new Map<string, Trace>()).set(name, trace))
+  for (const { outcome, name, result } of await Promise.all(jobs))
+    if (result !== undefined && 'answer' in result && result.answer !== null) add(outcome, name, result.answer)
+  for (const outcome of outcomes)
+    for (const { name } of outcome.target.scripts ?? []) {
+      const { verdict, trace } = outcome.ledger.about(name).script ?? {}
+      if (verdict?.verdict === 'valid') add(outcome, name, trace!)
+    }
   return found
 }
 

@@ -1,6 +1,7 @@
 /** Decides which counterexamples are written, to which folder, and under which names. */
 
 import { dirname, join, relative } from 'node:path'
+import { isScript } from '../../kernel/base/property-kinds/index.js'
 import { holdsSecret } from '../../kernel/base/secrets/index.js'
 import { formatTrace, rememberSecretsInTrace, type Trace } from '../../traces/index.js'
 import { DATABASE_FOLDER, saveEntry } from '../check/saved-failures/entries.js'
@@ -43,7 +44,8 @@ export function traceSaver(
   return (outcome) => {
     const saved = new Map<string, string>()
     for (const [property, trace] of outcome.counterexamples) {
-      if (paths.has(trace)) continue
+      // The run of a script is found again whenever it is checked.
+      if (paths.has(trace) || (out === undefined && isScript(trace.property))) continue
       const isExpected = outcome.properties.find(({ name }) => name === property)?.expected !== 'holds'
       const known = savedFailureFile(outcome.saved, property)
       if (out === undefined && known !== undefined && trace.lasso === undefined) saved.set(property, known)

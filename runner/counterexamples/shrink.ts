@@ -33,6 +33,8 @@ export async function runShrink(
   pool: WorkerPool,
 ): Promise<{ readonly output: ShrinkOutput; readonly trace: Trace | undefined }> {
   const property = before.property.name
+  if (before.origin.script !== undefined)
+    throw new UsageError(`expected a counterexample, got ${file}, which is the run of the script '${property}'`)
   if (before.verdict === 'holds')
     throw new UsageError(`expected a trace that violates its property, got ${file}, in which '${property}' holds`)
   if (before.verdict === 'unknown')

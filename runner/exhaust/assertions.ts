@@ -5,11 +5,12 @@ import { failedAssertionOf } from '../../kernel/vocabulary/assertions/index.js'
 import { ASSERTIONS_HOLD } from '../../properties/internal.js'
 import { summariseTarget } from '../check/target-outcome.js'
 import { traceAssertion, withAssertionVerdict } from '../counterexamples/assertions.js'
-import { expected } from '../loading/targets.js'
+import { expected, hasOnlyScripts } from '../loading/targets.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 import { withLaterHorizons } from './deadlines.js'
 import type { SearchPlan } from './plan.js'
+import { withScripts } from './scripts.js'
 import { type ExhaustOutcome, exhaustTarget } from './search.js'
 
 export async function exhaustWithAssertions(
@@ -21,18 +22,20 @@ export async function exhaustWithAssertions(
   const begin = performance.now()
   let last: SearchReport | undefined
   let thrown: unknown
-  const declared = exhaustTarget(pool, plan, stop, (report) => {
-    last = report
-    onProgress(report)
-  })
-  const outcome = await declared
-    .then((found) => withLaterHorizons(pool, plan, found, stop))
-    .catch((error: unknown) => {
-      thrown = error
-      const failedAssertion = failedAssertionOf(error)
-      if (failedAssertion === undefined) throw error
-      return abortedOutcome(plan, last && { ...last, end: 'stop', failedAssertion }, begin)
+  const search = async (): Promise<ExhaustOutcome> => {
+    if (hasOnlyScripts(plan.target)) return unsearchedOutcome(plan, undefined, begin)
+    const declared = await exhaustTarget(pool, plan, stop, (report) => {
+      last = report
+      onProgress(report)
     })
+    return withLaterHorizons(pool, plan, declared, stop)
+  }
+  const outcome = await withScripts({ pool, stop }, plan, search).catch((error: unknown) => {
+    thrown = error
+    const failedAssertion = failedAssertionOf(error)
+    if (failedAssertion === undefined) throw error
+    return unsearchedOutcome(plan, last && { ...last, end: 'stop', failedAssertion }, begin)
+  })
   const { target, report } = outcome
   const failed = report?.failedAssertion ?? failedAssertionOf(thrown)
   const options = { faults: plan.faults, proofStates: PROOF_STATES, origin: { seed: null, run: null } }
@@ -51,8 +54,8 @@ export async function exhaustWithAssertions(
   }
 }
 
-/** `report` is undefined if the assertion failed before the first state. */
-function abortedOutcome(
+/** `report` is undefined if no state was judged: an assertion failed before the first, or there are only scripts. */
+function unsearchedOutcome(
   { target, request, isDeclared }: SearchPlan,
   report: SearchReport | undefined,
   begin: number,

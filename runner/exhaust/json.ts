@@ -2,7 +2,7 @@
 
 import { coveredSteps } from '../../explore/exhaustive/index.js'
 import { toModel } from '../../explore/exhaustive/model/index.js'
-import { isLiveness, isQuiescenceProperty, isReachability } from '../../kernel/base/property-kinds/index.js'
+import { isLiveness, isQuiescenceProperty, isReachability, isScript } from '../../kernel/base/property-kinds/index.js'
 import { type BudgetName, budgetsJson } from '../../kernel/system/index.js'
 import { traceKind } from '../../traces/index.js'
 import type { LineCoverage } from '../causes/line-watch.js'
@@ -65,7 +65,22 @@ export function exhaustJson(
     seconds: rounded(outcome.seconds),
     peakMemoryBytes,
     properties: outcome.properties.map(
-      ({ name, kind, lemma, verdict, expected, inherited, reason, cause, probedStates, length, upTo, view }) => ({
+      ({
+        name,
+        kind,
+        lemma,
+        verdict,
+        expected,
+        inherited,
+        reason,
+        cause,
+        probedStates,
+        length,
+        upTo,
+        view,
+        failedLine,
+        fromScript,
+      }) => ({
         name,
         kind,
         ...(lemma && { lemma }),
@@ -77,6 +92,8 @@ export function exhaustJson(
         ...(upTo === undefined ? {} : { upTo }),
         ...(probedStates === undefined ? {} : { probedStates }),
         ...(view === undefined ? {} : { view }),
+        ...(failedLine === undefined ? {} : { failedLine }),
+        ...(fromScript === undefined ? {} : { fromScript }),
         ...(isReachability({ kind }) && length !== undefined ? { reachedIn: length } : {}),
         ...counterexampleJson(outcome, name, files),
         ...adviceJson(outcome, name),
@@ -159,7 +176,7 @@ function spaceJson(
     ...toModel(target.protocol).neverRanJson(never.handlersNever),
     messagesNever: never.messagesNever,
     sometimesNever: properties.flatMap(({ name, kind, verdict }) =>
-      isReachability({ kind }) && verdict !== 'valid' ? [name] : [],
+      isReachability({ kind }) && !isScript({ kind }) && verdict !== 'valid' ? [name] : [],
     ),
     budgetsSpent: Object.fromEntries(
       Object.entries(budgetsSpent).map(([name, states]) => [name, { limit: budgets[name as BudgetName], states }]),

@@ -36,7 +36,9 @@ export const EXHAUST_OPTIONS = {
   ...inGroup('What to check', {
     ...TARGET_OPTIONS,
     /** Find a shortest run that reaches the `sometimes` property with this name, and return it in `traces`. */
-    show: option(text, 'draw a shortest run that reaches this `sometimes` property', { conflicts: { property: true } }),
+    show: option(text, 'draw a shortest run that reaches this `sometimes`, or the run of this script', {
+      conflicts: { property: true },
+    }),
   }),
   ...inGroup('Search', {
     /**
@@ -94,4 +96,6 @@ export interface ExhaustFlags extends FlagsOf<typeof EXHAUST_OPTIONS> {
   readonly suggestsFaults?: boolean
   /** Search the configuration that `check` runs, instead of one that is declared for exhaustive search. */
   readonly prefersCheckedConfig?: boolean
+  /** The state limit if `states` gives none. It does not apply to scripts, which have their own. */
+  readonly defaultStates?: number
 }

@@ -12,6 +12,7 @@ import { namedTarget, type Target } from '../loading/targets.js'
 import { inapplicableOptions } from '../options/modes.js'
 import { UsageError } from '../platform/errors.js'
 import { expectWritableFolder } from '../platform/files.js'
+import { type ScriptPlan, scriptPlan } from '../scripts/index.js'
 import { EXHAUST_MODES } from './modes.js'
 import type { ExhaustFlags } from './options.js'
 
@@ -52,6 +53,7 @@ export interface SearchPlan {
   /** Whether this is the search that the suite declares, without overriding flags. */
   readonly isDeclared: boolean
   readonly request: SearchRequest
+  readonly scripts: ScriptPlan
   /** Properties of the suite that are left out, because the resumed checkpoint was written without them. */
   readonly notInCheckpoint?: Target['properties']
   /** Properties that apply, but whose `searchedIn` excludes the configuration. */
@@ -60,6 +62,9 @@ export interface SearchPlan {
 
 /** Default share of the machine's memory that a search may use. */
 const MEMORY_SHARE = 0.7
+
+/** The default limit for following a script. That search keeps its states on the heap, so it is not unlimited. */
+const SCRIPT_STATES = 1_000_000
 
 /** Flags that make a search differ from the declared one. */
 const OVERRIDING_FLAGS = ['property', 'depth', 'states', 'faults', 'all', 'reductions', 'checkReductions'] as const
@@ -70,7 +75,7 @@ export async function searchPlan(word: string, given: ExhaustFlags): Promise<Sea
   const flags = given.show === undefined ? given : { ...given, property: given.show }
   if (flags.out !== undefined) expectWritableFolder(flags.out)
   const target = await searchedTarget(word, flags)
-  const shown = flags.show === undefined ? undefined : target.properties[0]
+  const shown = flags.show === undefined ? undefined : (target.properties[0] ?? target.scripts?.[0])
   if (shown !== undefined && !isReachability(shown))
     throw new UsageError(
       `expected a sometimes property with --show, got ${shown.kind} '${shown.name}', whose violation is drawn without it`,
@@ -127,11 +132,13 @@ function overridden({ freeTimers, ...declared }: NonNullable<FaultBudgets>, give
 
 function planTargetSearch(target: Target, flags: ExhaustFlags, shown?: string): SearchPlan {
   const { properties, exhaustive, caughtBy } = target
-  const { depth, states, faults, property } = flags
+  const { depth, states = flags.defaultStates, faults, property } = flags
+  const cost = target.protocol.definition.runtime?.stepCost ?? 1
   return {
     target,
     faults: exhaustive?.faults === undefined ? faults : overridden(exhaustive.faults, faults),
     isDeclared: flags.search === 'breadth-first' && OVERRIDING_FLAGS.every((flag) => flags[flag] === undefined),
+    scripts: scriptPlan({ states: flags.states ?? Math.ceil(SCRIPT_STATES / cost), cost }),
     request: {
       // A checkpoint identifies its search by these fields, so their order must not change.
       reductions: flags.reductions ?? reductionsFor(properties, exhaustive),

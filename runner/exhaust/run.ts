@@ -5,6 +5,7 @@ import { toModel } from '../../explore/exhaustive/model/index.js'
 import {
   propertiesLeftToCheck,
   propertiesNotInCheckpoint,
+  scriptsOutOfScope,
   withoutVacuousPasses,
 } from '../../explore/verdicts/unexercised/index.js'
 import { addCode } from '../causes/add-code.js'
@@ -31,6 +32,7 @@ import { isProvedBySearch, searchEvidence } from './evidence.js'
 import type { ExhaustContext } from './json.js'
 import type { ExhaustFlags } from './options.js'
 import { type SearchPlan, searchPlan } from './plan.js'
+import { omittedScripts } from './scripts.js'
 import type { ExhaustOutcome } from './search.js'
 
 /** The instrumented copy of a model takes tens of megabytes, which a search with less memory than this needs for itself. */
@@ -133,7 +135,12 @@ function concludeSearch(
     ...outcome,
     ...summariseTarget(target, properties),
     properties,
-    unexercised: [...unexercised, ...propertiesNotInCheckpoint(notInCheckpoint), ...propertiesLeftToCheck(leftToCheck)],
+    unexercised: [
+      ...unexercised,
+      ...propertiesNotInCheckpoint(notInCheckpoint),
+      ...propertiesLeftToCheck(leftToCheck),
+      ...scriptsOutOfScope(omittedScripts(target)),
+    ],
   }
 }
 

@@ -26,6 +26,7 @@ export {
   configName,
   expected,
   expectedViolationReason,
+  hasOnlyScripts,
   isGeneral,
   lookUpTarget,
   namedTarget,

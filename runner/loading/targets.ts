@@ -3,11 +3,13 @@
 import { resolve } from 'node:path'
 import type { PropertyVerdict } from '../../explore/index.js'
 import { shownNames, textOrJson } from '../../kernel/base/index.js'
+import { isScript } from '../../kernel/base/property-kinds/index.js'
 import { formatWarning } from '../../kernel/guards/index.js'
 import { type AnyProtocol, protocolName, settingNames, settingsToFields } from '../../kernel/index.js'
 import type { WorkloadJson } from '../../kernel/system/index.js'
 import { type AnyProperty, propertiesFor, type Suite } from '../../properties/index.js'
 import {
+  type AnyScript,
   type Exhaustive,
   type Expectation,
   type Expected,
@@ -19,7 +21,9 @@ import {
   HOLDS,
   isWaived,
   nameOfConfig,
+  propertiesAndScriptsFor,
   requiredOutcome,
+  scriptsFor,
   suiteWarnings,
 } from '../../properties/internal.js'
 import { propertyTitle } from '../../traces/index.js'
@@ -46,6 +50,8 @@ export interface Target {
   readonly properties: readonly AnyProperty[]
   /** In a check, the liveness properties. They are searched separately and are not in `properties`. */
   readonly notSampled?: readonly AnyProperty[]
+  /** The scripts that get a verdict. They are not in `properties`. */
+  readonly scripts?: readonly AnyScript[]
   /** The property that must catch a planted bug; null for an unmodified protocol. */
   readonly caughtBy: string | null
   /** Present if the suite declares this configuration for exhaustive search. */
@@ -65,6 +71,9 @@ export const configName = ({ config, exhaustive }: Pick<Target, 'config' | 'exha
 /** A general configuration has concurrent clients and every fault, and nothing in it is scripted. */
 export const isGeneral = ({ config }: Pick<Target, 'config'>): boolean =>
   typeof config === 'string' && /^general(-|$)/.test(config)
+
+export const hasOnlyScripts = ({ properties, notSampled = [], scripts = [] }: Target): boolean =>
+  scripts.length > 0 && properties.length + notSampled.length === 0
 
 export function expected(target: Target, property: AnyProperty): Expectation | null {
   if (target.caughtBy !== null) return property.name === target.caughtBy ? 'refuted' : null
@@ -117,7 +126,7 @@ export const allTargets = async (options: TargetOptions = {}): Promise<Target[]>
 function targetsOfSuite(reference: ProtocolReference, suite: Suite, options: TargetOptions): Target[] {
   const { property } = options
   const configs = Object.keys(suite.protocol.definition.configs).filter((config) =>
-    propertiesFor(suite, config).some(selectorFor(suite, property)),
+    propertiesAndScriptsFor(suite, config).some(selectorFor(suite, property)),
   )
   const bugs = suite.variants.filter(
     ({ caughtBy }) =>
@@ -231,7 +240,10 @@ function chosenTarget(
   const { variant } = reference
   const suite = suites.get(reference.suite)!
   const protocol = protocolIn(suites, reference)
-  const checked = options.prefersCheckedConfig ? checkedConfig(reference, suite, options) : undefined
+  const namesScript = suite.properties.some(
+    (each) => isScript(each) && isSelectedByName(suite, options.property, each.name),
+  )
+  const checked = options.prefersCheckedConfig || namesScript ? checkedConfig(reference, suite, options) : undefined
   if (checked !== undefined) return makeTarget(reference, suite, protocol, checked, options)
   const known = options.exhaustive === true ? exhaustiveConfigsOf(suite, variant, inherited) : { own: [], others: [] }
   const chosen =
@@ -256,7 +268,7 @@ function checkedConfig(
   const names = Object.keys(suite.protocol.definition.configs)
   if (config !== undefined) return names.find((name) => name === config)
   return [chosenConfig(reference, suite, {}), ...names].find((each) =>
-    propertiesFor(suite, each).some(selectorFor(suite, property)),
+    propertiesAndScriptsFor(suite, each).some(selectorFor(suite, property)),
   )
 }
 
@@ -307,6 +319,13 @@ function parsedConfig(text: string): object {
   throw new UsageError(`${expected}, a list`)
 }
 
+/** A declared search with other fields or budgets is not the configuration that a script was written for. */
+export function applicableScripts(target: Pick<Target, 'suite' | 'config' | 'exhaustive'>): AnyScript[] {
+  const { suite, config, exhaustive } = target
+  if ((exhaustive?.fields ?? exhaustive?.faults) !== undefined) return []
+  return scriptsFor(suite, config).filter(({ name }) => !exhaustive?.without?.includes(name))
+}
+
 function makeTarget(
   reference: ProtocolReference,
   suite: Suite,
@@ -315,8 +334,11 @@ function makeTarget(
   { property }: TargetOptions,
   exhaustive?: Exhaustive,
 ): Target {
-  const applicable = exhaustive === undefined ? propertiesFor(suite, config) : exhaustiveProperties(suite, exhaustive)
-  const properties = property === undefined ? applicable : applicable.filter(selectorFor(suite, property))
+  const applicable = [
+    ...(exhaustive === undefined ? propertiesFor(suite, config) : exhaustiveProperties(suite, exhaustive)),
+    ...applicableScripts({ suite, config, ...(exhaustive && { exhaustive }) }),
+  ]
+  const selected = applicable.filter(selectorFor(suite, property))
   if (applicable.length === 0)
     throw new UsageError(
       [
@@ -325,7 +347,7 @@ function makeTarget(
       ].join('\n'),
     )
   // One of several names may apply only in another configuration, but none may be misspelt.
-  const candidates = properties.length === 0 ? [] : suite.properties
+  const candidates = selected.length === 0 ? [] : suite.properties
   const unmatched = selectedNames(property).find((name) => !candidates.some(selectorFor(suite, name)))
   if (unmatched !== undefined) {
     const name = resolveTitle(suite, unmatched)
@@ -338,7 +360,20 @@ function makeTarget(
   const bug = suite.variants.find((candidate) => candidate.protocol.variant === reference.variant)
   const caughtBy = reference.variant === null ? null : (bug?.caughtBy ?? null)
   const name = protocolName(protocol)
-  const made = { reference, name, suite, protocol, config, properties, caughtBy }
+  const properties = selected.filter((each) => !isScript(each))
+  // A planted bug is free to follow a script or not.
+  const isJudged = (each: AnyScript): boolean => property !== undefined || (caughtBy ?? each.name) === each.name
+  const scripts = selected.filter(isScript).filter(isJudged)
+  const made = {
+    reference,
+    name,
+    suite,
+    protocol,
+    config,
+    properties,
+    ...(scripts.length > 0 && { scripts }),
+    caughtBy,
+  }
   return exhaustive === undefined ? made : { ...made, exhaustive }
 }
 

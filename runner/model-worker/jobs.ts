@@ -103,6 +103,8 @@ async function answer(
     return (await import('../check/vary/worker.js')).answerVary(job, shouldStop)
   if (job.type === 'code' || job.type === 'unreached' || job.type === 'explain')
     return (await import('../causes/worker.js')).answerCauseJob(job)
+  if (job.type === 'followScript' || job.type === 'continueScript')
+    return (await import('../scripts/worker.js')).answerScriptJob(job, context)
   if (isCompareJob(job)) return answerCompare(job, shouldStop)
   if (job.type === 'exhaust') return searchStates(job.target, job.request, shouldStop, onProgress)
   if (job.type === 'bounded') return boundedSearch(job, context)

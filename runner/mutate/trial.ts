@@ -121,12 +121,15 @@ export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequ
         ...whole,
         properties: whole.properties.filter(isWanted),
         notSampled: whole.notSampled!.filter(isWanted),
+        scripts: [],
       }
       // A failed assertion is always shrunk, but need not be proved shortest.
       const plan = {
         ...withEffort(sampling, effort),
         // The efforts are the rounds of a mutant.
         firstRound: undefined,
+        // A script was written with a bug in mind, so it would overstate what the properties catch.
+        scripts: undefined,
         finishesBatches: true,
         proofStates: 0,
       }

@@ -109,6 +109,8 @@ function violationsText(targets: readonly TargetSummary[], list: 'violated' | 'k
     return `${listed(names)} ${isOne ? 'lacks' : 'lack'} a violation that the suite expects`
   if (targets.some((each) => each[list].length === 0)) return listed(names)
   const titles = [...new Set(targets.flatMap((each) => each[list]))]
+  if (targets.every((each) => each[list].every((title) => each.scripts.includes(title))))
+    return `${listed(names)} cannot follow ${titles.length === 1 ? `'${titles[0]}'` : count(titles.length, 'script')}`
   return `${listed(names)} ${isOne ? 'violates' : 'violate'} ${titles.length === 1 ? `'${titles[0]}'` : count(titles.length, 'property')}`
 }
 

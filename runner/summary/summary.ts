@@ -2,6 +2,7 @@
  * The conclusion of `check` or `exhaust` over all targets. The exit code and the headline of every report are read from
  * this one value, so they cannot contradict each other.
  */
+import { isScript } from '../../kernel/base/property-kinds/index.js'
 import { type Verdict, worst } from '../../checkers/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import { propertyTitle } from '../../traces/index.js'
@@ -35,6 +36,8 @@ export interface TargetSummary {
   readonly undeclared: readonly string[]
   /** The same for the properties whose verdict is `unknown`. */
   readonly undeclaredUnknown: readonly string[]
+  /** The titles of its scripts, for which `violated` means impossible. */
+  readonly scripts: readonly string[]
   readonly asExpected: boolean | null
 }
 
@@ -147,6 +150,7 @@ function targetSummary(result: TargetResult, basis: Basis, isInProject: boolean)
     known: failing.filter(isKnown).map(propertyTitle),
     undeclared: skipped.filter((each) => each.verdict === 'invalid').map(propertyTitle),
     undeclaredUnknown: skipped.filter((each) => each.verdict === 'unknown').map(propertyTitle),
+    scripts: result.properties.filter(isScript).map(propertyTitle),
     asExpected,
   }
 }

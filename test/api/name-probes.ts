@@ -66,6 +66,10 @@ const COMMON: Probes = {
     ...propertyProbes(name, yes),
     throws('deliver', () => checked(properties(name, 'p', yes, { fairness: { weak: ['delivr'] } }))),
   ]),
+  script: [
+    ...propertyProbes('script', [{ until: yes }]),
+    throws('did you mean timeout?', () => checked(properties('script', 'p', [{ type: 'timout' }]))),
+  ],
   leadsTo: propertyProbes('leadsTo', yes, yes),
   forEachNodeStep: [
     throws('(shop, bank)', () => checked(root('everyStep', 'p', properties('forEachNodeStep', 'bnak', yes)))),

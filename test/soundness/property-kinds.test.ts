@@ -13,7 +13,6 @@ import {
   isReachability,
   type KindJudgedOn,
   PROPERTY_KINDS,
-  type PropertyKind,
 } from '../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, type AnyView, catchModelError, vocabulary } from '../../kernel/index.js'
 import { oneOf, range, variables } from '../../kernel/machine/index.js'
@@ -22,6 +21,9 @@ import * as kinds from '../../properties/index.js'
 import { suiteOf } from '../../properties/internal.js'
 import type { MachineProperty } from '../../properties/kinds/machine-suite.js'
 import { runSymbolic } from '../symbolic.js'
+
+/** A script has a search of its own, which `test/scripts/` tests. */
+type PropertyKind = Exclude<keyof typeof PROPERTY_KINDS, KindJudgedOn<'scripts'>>
 
 /** Makes a predicate on either model from one on its value. */
 type Lift = (holds: (value: number) => boolean) => (view: AnyView) => boolean
@@ -147,7 +149,7 @@ const machineTraceSchema = JSON.parse(
   readFileSync(new URL('../../traces/machine-trace.schema.json', import.meta.url), 'utf8'),
 )
 
-describe.each(Object.keys(PROPERTY_KINDS) as PropertyKind[])('%s', (kind) => {
+describe.each(Object.keys(EXAMPLES) as PropertyKind[])('%s', (kind) => {
   const { judgedOn, witnessVerdict, declaredBy } = PROPERTY_KINDS[kind]
   const fitsMachines = judgedOn !== 'quiescent-states' && judgedOn !== 'histories'
 
@@ -157,7 +159,9 @@ describe.each(Object.keys(PROPERTY_KINDS) as PropertyKind[])('%s', (kind) => {
   })
 
   test('is either refused by machines or accepted in their traces', () => {
-    expectTypeOf<MachineProperty<never>['kind']>().toEqualTypeOf<KindJudgedOn<'states' | 'steps' | 'behaviours'>>()
+    expectTypeOf<MachineProperty<never>['kind']>().toEqualTypeOf<
+      KindJudgedOn<'states' | 'steps' | 'behaviours' | 'scripts'>
+    >()
     if (fitsMachines) expect(machineTraceSchema.properties.property.properties.kind.enum).toContain(kind)
     else expect(() => SUBJECTS.machine(kind, 'valid')).toThrow(`of a machine, got ${kind}`)
   })

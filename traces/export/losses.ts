@@ -29,6 +29,9 @@ export function titleOf(run: Trace | Report): string {
   const who = 'target' in run ? run.target : variantName(run)
   const count = `${steps.length} ${steps.length === 1 ? 'step' : 'steps'}`
   const fails = verdict === 'unknown' ? 'makes no progress towards' : 'violates'
+  const script = 'target' in run ? run.script : run.origin.script
+  if (script !== undefined)
+    return `${who} ${script === 'followed' ? 'follows' : 'follows only a part of'} “${name}” (${kind}) in ${count}`
   const does = verdict !== 'holds' ? fails : isReachability({ kind }) ? 'reaches' : 'does not violate'
   return `${who} ${does} “${name}” (${kind}) in ${count}`
 }

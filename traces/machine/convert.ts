@@ -86,7 +86,10 @@ export function machineTraceOf(whole: Trace): MachineTraceFile {
   } = trace
   const states = machineStatesOf(trace)
   const isUnshrunk =
-    origin.seed === null && origin.by === undefined && !origin.isFromTest && origin.steps === steps.length
+    origin.seed === null &&
+    (origin.by ?? origin.script) === undefined &&
+    !origin.isFromTest &&
+    origin.steps === steps.length
   const isShortest = minimality === 'shortest' && (searched === undefined || searched.among === 'all')
   return {
     format: MACHINE_TRACE_FORMAT,

@@ -77,8 +77,9 @@ export function pictureOf(report: Report, shown: PictureOptions = {}): SvgPictur
   const width = Math.max(geometry.width + 2 * MARGIN, PROSE_WIDTH + 6 * MARGIN)
   const sheet = new Sheet(width)
   const [headline, verdict] = [reportHeadline(report), verdictOf(report)]
-  const title = `${isViolated ? '✗' : isSatisfied(report) ? '✓' : '?'} ${headline ?? verdict}`
-  sheet.put(title, { size: 19, isBold: true, fill: isViolated ? 'bad' : 'good' })
+  const hasFailed = isViolated || report.script === 'impossible'
+  const title = `${hasFailed ? '✗' : isSatisfied(report) ? '✓' : '?'} ${headline ?? verdict}`
+  sheet.put(title, { size: 19, isBold: true, fill: hasFailed ? 'bad' : 'good' })
   const count = `${report.steps.length} ${report.steps.length === 1 ? 'step' : 'steps'}`
   const facts = [isViolated && headline !== undefined ? verdict : undefined, report.target, count, origin]
   sheet.put(facts.filter((fact) => fact !== undefined).join(' · '), { fill: 'soft' })

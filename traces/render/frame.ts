@@ -4,7 +4,7 @@ import { continuesSteps, isHeadline, type Note, noteParts, noteTitle } from '../
 import { titleName } from '../picture/names.js'
 import { isJudgedOnAnyRun, propertyTitle } from '../property.js'
 import type { Trace } from '../trace.js'
-import { isWitness } from './lasso.js'
+import { isUnfollowed, isWitness } from './lasso.js'
 import type { Pen } from './pen.js'
 import { type Phrase, phrase, withSemicolons, wrapPhrases } from './wrap.js'
 
@@ -46,13 +46,19 @@ export function framedLines(frame: CounterexampleFrame, width: number, pen: Pen)
   ]
 }
 
+const SCRIPT_TITLES = { followed: 'FOLLOWED', impossible: '✗ IMPOSSIBLE', undecided: '? NOT FOLLOWED' }
+
 function titlePhrases(frame: CounterexampleFrame): Phrase[] {
-  const { property, verdict, target } = frame
+  const { property, verdict, target, origin } = frame
   const failure = verdict === 'unknown' ? '? NO PROGRESS' : '✗ VIOLATED'
   const pass = isJudgedOnAnyRun(property) ? 'HOLDS' : 'NOT VIOLATED'
-  const result = verdict !== 'holds' ? failure : isWitness(frame) ? 'REACHED' : pass
+  const ordinary = verdict !== 'holds' ? failure : isWitness(frame) ? 'REACHED' : pass
+  const result = origin?.script === undefined ? ordinary : SCRIPT_TITLES[origin.script]
   return [
-    phrase(`${result}: ${titleName(propertyTitle(property))}`, verdict === 'holds' ? 'good' : 'bad'),
+    phrase(
+      `${result}: ${titleName(propertyTitle(property))}`,
+      verdict === 'holds' && !isUnfollowed(origin) ? 'good' : 'bad',
+    ),
     phrase(`(${property.kind}) · ${titleName(target)}`, 'dim'),
   ]
 }

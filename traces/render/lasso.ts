@@ -1,7 +1,9 @@
 /** Labels for the end of a trace and for the cycle of a lasso. */
+
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { merelyEndsRun } from '../notes.js'
 import { isJudgedOnAnyRun } from '../property.js'
+import { SCRIPT_WORDS } from '../script-words.js'
 import type { Trace } from '../trace.js'
 import { type Phrase, phrase } from './wrap.js'
 
@@ -26,12 +28,18 @@ export const isWitness = ({
   property,
   origin,
 }: Pick<Trace, 'verdict' | 'property'> & Partial<Pick<Trace, 'origin'>>): boolean =>
-  verdict === 'holds' && isReachability(property) && origin?.by !== 'hand'
+  verdict === 'holds' && isReachability(property) && origin?.by !== 'hand' && !isUnfollowed(origin)
 
-export const endWords = (trace: Trace): Phrase => phrase(endText(trace), isViolation(trace) ? 'bad' : 'good')
+/** Whether a run is that of a script, up to a line that failed. */
+export const isUnfollowed = (origin: Trace['origin'] | undefined): boolean =>
+  (origin?.script ?? 'followed') !== 'followed'
+
+export const endWords = (trace: Trace): Phrase =>
+  phrase(endText(trace), isViolation(trace) || isUnfollowed(trace.origin) ? 'bad' : 'good')
 
 export function endText(trace: Trace): string {
-  const { lasso, steps, verdict } = trace
+  const { lasso, steps, verdict, origin } = trace
+  if (origin.script !== undefined) return SCRIPT_WORDS[origin.script].ending
   if (isWitness(trace)) return 'reached here'
   if (verdict === 'holds') return isJudgedOnAnyRun(trace.property) ? 'holds up to here' : 'not violated up to here'
   if (verdict === 'unknown') return '✗ no progress found from here'

@@ -42,6 +42,7 @@ export function reportOf(trace: Trace, memory?: StepTextCache, order: readonly s
       kind: escapeInvisible(kind),
     },
     ...(isWitness(trace) ? { isWitness: true } : {}),
+    ...(trace.origin.script && { script: trace.origin.script }),
     ...(trace.verdict === undefined ? {} : { verdict: trace.verdict }),
     target: escapeInvisible(variantName(trace)),
     about: texts(aboutPhrases(trace, limit)),

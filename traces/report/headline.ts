@@ -4,12 +4,15 @@ import { listText } from '../../kernel/base/index.js'
 import { type SentencePart, sentencesOf, summaryOf } from '../explanation/index.js'
 import { capitaliseSentence, isAdvice, isHeadline, type Note, noteParts, noteTitle } from '../notes.js'
 import { propertyTitle } from '../property.js'
+import { SCRIPT_WORDS } from '../script-words.js'
 import type { Report } from './report.js'
 
 const LENGTH_MAX = 200
 
 /** Returns a one-sentence description of the violation, or `undefined` if only the property's name describes it. */
 export function reportHeadline(report: Report): string | undefined {
+  const { script = 'followed' } = report
+  if (script !== 'followed') return `The script ‘${propertyTitle(report.property)}’ ${SCRIPT_WORDS[script].verdict}`
   if (report.verdict === 'holds') return report.isWitness && `This can happen: ${propertyTitle(report.property)}`
   const found = noteOf(report) ?? historyOf(report) ?? summaryOf(report, propertyTitle(report.property))
   return found === undefined || found.length > LENGTH_MAX ? undefined : capitaliseSentence(found)

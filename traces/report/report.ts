@@ -7,7 +7,7 @@ import type { Json } from '../../kernel/index.js'
 import type { ExplanationSentence, SentencePart } from '../explanation/index.js'
 import type { TraceProperty } from '../property.js'
 import type { Note } from '../render/index.js'
-import type { ClientEvent, Skew, StateChange, TimerChange, TraceLasso } from '../trace.js'
+import type { ClientEvent, ScriptEnd, Skew, StateChange, TimerChange, TraceLasso } from '../trace.js'
 import type { ReportSources } from './sources.js'
 
 export const REPORT_VERSION = 1
@@ -19,6 +19,8 @@ export interface Report {
   readonly property: TraceProperty
   /** Present if the run is a witness of a `sometimes` property. */
   readonly isWitness?: true
+  /** Present for the run of a script. */
+  readonly script?: ScriptEnd
   /** Whether the steps violate the property; a manual run may not. `unknown`: they make no progress. Default: `violated`. */
   readonly verdict?: 'violated' | 'holds' | 'unknown'
   /** If the steps do not violate the property: whether it was judged on them. A trace file does not record that. */

@@ -1,5 +1,7 @@
 /** Page data for a searched state space and for a plain machine's run. */
+
 import type { Json } from '../../kernel/index.js'
+import type { ScriptEnd } from '../trace.js'
 
 export const SPACE_PAGE_VERSION = 1
 
@@ -61,6 +63,8 @@ export interface MachinePage {
   readonly machine: string
   /** The violated property; absent for another tool's trace, which does not name it. */
   readonly property?: { readonly name: string; readonly kind: string }
+  /** Present for the run of a script, which violates nothing. */
+  readonly script?: ScriptEnd
   readonly facts: readonly string[]
   readonly why: readonly string[]
   readonly steps: readonly {

@@ -35,14 +35,15 @@ export function PageHeader({ view }: { view: TraceView }) {
   const name = property.includes(' ') ? <>‘{isolatedText(property)}’</> : isolatedText(property)
   const failure = report.verdict === 'unknown' ? 'makes no progress' : 'is violated'
   const verdict = isViolated ? failure : describeUnviolated(report)
+  const hasFailed = isViolated || report.script === 'impossible'
   const isOpen = !isSatisfied(report)
   const length = report.steps.length
   return (
     <header>
       <div class="title">
         <h1>
-          <span class={isViolated ? 'bad' : isOpen ? '' : 'good'} aria-hidden="true">
-            {isViolated ? '✗' : isOpen ? '?' : '✓'}{' '}
+          <span class={hasFailed ? 'bad' : isOpen ? '' : 'good'} aria-hidden="true">
+            {hasFailed ? '✗' : isOpen ? '?' : '✓'}{' '}
           </span>
           {headline === undefined ? (
             <>

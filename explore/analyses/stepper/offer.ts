@@ -1,4 +1,5 @@
 /** The settings that a stepper offers, and the setting in which a trace starts. */
+import { isScript } from '../../../kernel/base/property-kinds/index.js'
 import {
   type AnyProtocol,
   BUDGETS,
@@ -35,10 +36,12 @@ export function offerOf(suite: Suite, begin: Pick<StepperOffer, 'setting' | 'pat
       value: toJson(definition.configs[config]),
       budgets: budgetsOf(suite.protocol, config, budgets),
     })),
-    properties: suite.properties.map((property) => ({
-      ...traceProperty(property),
-      ...(property.only === undefined ? {} : { only: property.only }),
-    })),
+    properties: suite.properties
+      .filter((property) => !isScript(property))
+      .map((property) => ({
+        ...traceProperty(property),
+        ...(property.only === undefined ? {} : { only: property.only }),
+      })),
     budgets,
     ...begin,
   }

@@ -5,7 +5,7 @@ import {
   PROPERTY_KINDS,
   type PropertyJudgedOn,
 } from '../../../kernel/base/property-kinds/index.js'
-import { ModelError } from '../../../kernel/index.js'
+import { KernelBug, ModelError } from '../../../kernel/index.js'
 import type { MachineState, MachineSystem } from '../../../kernel/machine/index.js'
 import { impurityError } from '../../../kernel/machine-adapter/internal.js'
 import type { MachineProperty } from '../../../properties/index.js'
@@ -80,6 +80,8 @@ export class MachineMonitor extends PropertyMonitor<Property> {
       case 'steps':
       case 'behaviours':
         return []
+      case 'scripts':
+        throw new KernelBug('a script is not judged on states')
     }
   }
 

@@ -1,5 +1,5 @@
 /** Evaluates safety and reachability properties during a search, once per distinct combination of the values read. */
-import { isReachability, PROPERTY_KINDS } from '../../../kernel/base/property-kinds/index.js'
+import { classifyProperty, isReachability } from '../../../kernel/base/property-kinds/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { type RowAnswer, SEEN, type Watch } from '../../engine/engine.js'
 import type { RowModel } from '../../engine/rows.js'
@@ -202,7 +202,7 @@ export abstract class PropertyMonitor<P extends NamedProperty> {
   ): number {
     // Ignore states after the deciding one.
     const untilDecided = index === undefined ? undefined : index + 1
-    switch (PROPERTY_KINDS[kind].judgedOn) {
+    switch (classifyProperty({ kind }).judgedOn) {
       case 'states':
       case 'steps':
         return untilDecided ?? (isReachability({ kind }) ? 0 : judged)

@@ -1,5 +1,5 @@
 /** The `Model` of a plain machine. */
-import { classifyProperty, isReachability } from '../../../kernel/base/property-kinds/index.js'
+import { classifyProperty, isReachability, isScript } from '../../../kernel/base/property-kinds/index.js'
 import { ModelError } from '../../../kernel/index.js'
 import { type AnyMachine, MachineSystem } from '../../../kernel/machine/index.js'
 import { ACTION_PREFIX, START } from '../../../kernel/machine-adapter/internal.js'
@@ -33,6 +33,7 @@ export const machineModel = (machine: AnyMachine): Model => ({
     const system = new MachineSystem(machine, { config: trace.config.value as object })
     const file = machineTraceOf(trace)
     const states = replayMachine(file, system)
+    if (isScript(property)) return { failsAt: undefined }
     const events = file.steps.slice(1).map(({ action }) => system.actions.findIndex(({ label }) => label === action))
     const { judgedOn, property: own } = classifyProperty(ofMachine(property))
     switch (judgedOn) {

@@ -1,5 +1,5 @@
 /** The `Model` of a message-passing protocol. */
-import { isLiveness, isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
+import { isLiveness, isQuiescenceProperty, isScript } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, implementationOf, isDerived, isFormerProtocol, isShipped } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { ReplayMismatch, recordTrace, replayTrace, systemOf, type Trace } from '../../../traces/index.js'
@@ -37,7 +37,8 @@ function replayOnImplementation(protocol: AnyProtocol, trace: Trace, property: A
     return replay(protocol, trace, property)
   } catch (error) {
     // A cycle or a stall cannot be confirmed by taking the same steps once.
-    const isFinite = trace.lasso === undefined && trace.verdict !== 'unknown' && !isLiveness(property)
+    const isFinite =
+      trace.lasso === undefined && trace.verdict !== 'unknown' && !isLiveness(property) && !isScript(property)
     if (!(error instanceof ReplayMismatch) || error.isEdited || !isFinite) throw error
   }
   const system = systemOf(trace, protocol)
@@ -53,6 +54,7 @@ function replayOnImplementation(protocol: AnyProtocol, trace: Trace, property: A
 function replay(protocol: AnyProtocol, trace: Trace, property: AnyProperty): ReplayVerdict | undefined {
   const system = systemOf(trace, protocol)
   const run = replayTrace(trace, system)
+  if (isScript(property)) return isScript(trace.property) ? { failsAt: undefined } : undefined
   const judge = new Judge(system)
   if (trace.verdict === 'unknown' || (trace.lasso !== undefined && isQuiescenceProperty(trace.property)))
     return property.kind === trace.property.kind ? replayStall(run, trace, property, judge) : undefined

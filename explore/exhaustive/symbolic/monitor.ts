@@ -2,11 +2,11 @@
 
 import type { CheckResult } from '../../../checkers/index.js'
 import {
+  classifyProperty,
   isHistoryProperty,
   isInvariant,
   isQuiescenceProperty,
   isReachability,
-  PROPERTY_KINDS,
 } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyView, BUDGETS, catchModelError, ModelError, type State } from '../../../kernel/index.js'
 import { WAITS_PAST_HORIZON } from '../../../kernel/internal.js'
@@ -159,7 +159,7 @@ export class SymbolicMonitor {
   }
 
   #searchesFor(property: AnyProperty): PredicateSearch[] {
-    switch (PROPERTY_KINDS[property.kind].judgedOn) {
+    switch (classifyProperty(property).judgedOn) {
       case 'states':
       case 'quiescent-states':
         return this.#predicateSearches(property)

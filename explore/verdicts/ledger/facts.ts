@@ -4,6 +4,7 @@ import type { LivenessCut } from '../../exhaustive/explicit/conclude.js'
 import type { SearchReport } from '../../exhaustive/explicit/search-report.js'
 import type { UnknownVerdict } from '../../judging/unknown-cause.js'
 import type { GuidedFinding, GuidedStrategyName } from '../../random/guided/index.js'
+import type { ScriptResult } from '../../scripts/index.js'
 
 /** Why some work is no evidence that a property holds. */
 export type Gap = Pick<UnknownVerdict, 'cause' | 'reason'>
@@ -13,6 +14,7 @@ export interface RunOrigin {
   readonly run?: number
   readonly searchedSteps?: number
   readonly guided?: { readonly strategy: GuidedStrategyName; readonly seed: number; readonly steps: number }
+  readonly fromScript?: string
   /** The error that the property threw instead of returning `false`. */
   readonly reason?: string
   readonly view?: string
@@ -22,8 +24,9 @@ export interface RunOrigin {
  * - `comparison`: a run that an inherited expectation does not excuse, in place of one that it does.
  * - `stored`: the witness of an expected result in an earlier check, which the current model has confirmed.
  * - `probe`: the continuation of a random run, which proved that it cannot finish.
+ * - `script`: the run of a script, or its continuation.
  */
-export type RunSource = 'comparison' | 'saved' | 'stored' | 'run' | 'probe' | 'search' | 'guided' | 'shard'
+export type RunSource = 'comparison' | 'saved' | 'stored' | 'run' | 'probe' | 'search' | 'guided' | 'script' | 'shard'
 
 /** Shrinking adds the same fact again, with its trace. */
 interface FoundRun {
@@ -104,6 +107,12 @@ export interface ComparisonFact {
   readonly rules?: readonly string[]
 }
 
+/** The search for a run that follows a script. No other work says anything about one. It has no run if its job was lost. */
+export interface ScriptFact extends Pick<ScriptResult, 'verdict'>, Partial<Pick<ScriptResult, 'path' | 'trace'>> {
+  readonly type: 'script'
+  readonly property: string
+}
+
 /** The work on the property ended before its budget was spent. */
 export interface StopFact {
   readonly type: 'stop'
@@ -131,6 +140,7 @@ export type LedgerFact =
   | SearchedFact
   | UnexercisedFact
   | ComparisonFact
+  | ScriptFact
   | StopFact
   | ErrorFact
 

@@ -15,6 +15,7 @@ const WITNESS_ORDER: readonly RunSource[] = [
   'probe',
   'search',
   'guided',
+  'script',
   'shard',
 ]
 /** The stall of a search is a shortest one. */
@@ -42,6 +43,8 @@ function rankOf(fact: LedgerFact): number[] {
       return [Number(fact.end !== 'complete'), -fact.limit, Number(fact.gap === undefined)]
     case 'comparison':
       return [COMPARISON_ORDER.indexOf(fact.status), -fact.runs]
+    case 'script':
+      return [Number(fact.verdict.verdict === 'unknown')]
     case 'stop':
       return [STOP_ORDER.indexOf(fact.by)]
     case 'error':

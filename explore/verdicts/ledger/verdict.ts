@@ -11,7 +11,7 @@ import type { StrongestFacts } from './strongest.js'
 
 type Kind = Pick<AnyProperty, 'kind'>
 
-export interface DerivedVerdict extends Pick<PropertyVerdict, 'verdict' | 'cause'>, RunOrigin {
+export interface DerivedVerdict extends Pick<PropertyVerdict, 'verdict' | 'cause' | 'failedLine'>, RunOrigin {
   readonly upTo?: string
 }
 
@@ -26,6 +26,7 @@ export function deriveVerdict(
   facts: StrongestFacts,
   basis: PassBasis = isLiveness(property) ? 'searched' : 'sampled',
 ): DerivedVerdict {
+  if (facts.script !== undefined) return facts.script.verdict
   const { witness, stop, undecided, unexercised, sampled, searched } = facts
   const view = searched?.view === undefined ? {} : { view: searched.view }
   const unknown = ({ cause, reason }: Gap): DerivedVerdict => ({ ...view, verdict: 'unknown', cause, reason })

@@ -7,6 +7,7 @@ export {
   excludedProperties,
   propertiesLeftToCheck,
   propertiesNotInCheckpoint,
+  scriptsOutOfScope,
   type UnsupportedProperty,
   unsupportedProperties,
 } from './properties.js'

@@ -96,6 +96,13 @@ export function unsupportedProperties(
 export const propertiesLeftToCheck = (properties: readonly AnyProperty[]): Unexercised[] =>
   entryFor(properties, 'warning', 'too costly to search here; use `check`, or select one with --property')
 
+export const scriptsOutOfScope = (scripts: readonly AnyProperty[]): Unexercised[] =>
+  entryFor(
+    scripts,
+    'warning',
+    'this scope changes the configuration of the script; use `check`, or select it with --property',
+  )
+
 export const propertiesNotInCheckpoint = (properties: readonly AnyProperty[]): Unexercised[] =>
   entryFor(properties, 'warning', 'the checkpoint was written without them; a search without --resume checks them')
 

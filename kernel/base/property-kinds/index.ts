@@ -3,7 +3,9 @@
  * `properties/` because traces and their viewer need it too.
  */
 
-export type PropertyKind = 'always' | 'sometimes' | 'finally' | 'history' | 'step' | LivenessKind
+import { KernelBug } from '../errors.js'
+
+export type PropertyKind = 'always' | 'sometimes' | 'finally' | 'history' | 'step' | 'script' | LivenessKind
 
 export type LivenessKind = 'eventually' | 'leadsTo' | 'eventuallyAlways'
 
@@ -21,6 +23,7 @@ type ObligationType = 'initial' | 'triggered' | 'persistent'
 type KindSemantics =
   | { readonly judgedOn: 'states'; readonly witnessVerdict: 'invalid' | 'valid' }
   | { readonly judgedOn: 'quiescent-states' | 'histories' | 'steps'; readonly witnessVerdict: 'invalid' }
+  | { readonly judgedOn: 'scripts'; readonly witnessVerdict: 'valid' }
   | { readonly judgedOn: 'behaviours'; readonly witnessVerdict: 'invalid'; readonly obligation: ObligationType }
 
 interface KindWording {
@@ -61,6 +64,12 @@ export const PROPERTY_KINDS = {
     declaredBy: ['everyStep', 'refines'],
     meaning: 'true of every step',
   },
+  script: {
+    judgedOn: 'scripts',
+    witnessVerdict: 'valid',
+    declaredBy: ['script'],
+    meaning: 'some run must follow it',
+  },
   eventually: {
     judgedOn: 'behaviours',
     witnessVerdict: 'invalid',
@@ -97,16 +106,22 @@ type ReachabilityKind = KindWith<{ witnessVerdict: 'valid' }>
 /** The members of the union `P` that are judged on `On`. */
 export type PropertyJudgedOn<P, On extends JudgedOn> = P & { readonly kind: KindJudgedOn<On> }
 
+/** A script has a search of its own, and no other engine ever gets one. */
+type EngineJudgedOn = Exclude<JudgedOn, 'scripts'>
+
 export type ClassifiedProperty<P> = {
-  [On in JudgedOn]: { readonly judgedOn: On; readonly property: PropertyJudgedOn<P, On> }
-}[JudgedOn]
+  [On in EngineJudgedOn]: { readonly judgedOn: On; readonly property: PropertyJudgedOn<P, On> }
+}[EngineJudgedOn]
 
 /**
  * Pairs a property with what it is judged on, so that a `switch` on `judgedOn` narrows its type. An engine's switch
  * either returns from each case or ends in `satisfies never`, so that the compiler reports a missing case.
  */
-export const classifyProperty = <P extends { readonly kind: PropertyKind }>(property: P): ClassifiedProperty<P> =>
-  ({ judgedOn: PROPERTY_KINDS[property.kind].judgedOn, property }) as ClassifiedProperty<P>
+export function classifyProperty<P extends { readonly kind: PropertyKind }>(property: P): ClassifiedProperty<P> {
+  const { judgedOn } = PROPERTY_KINDS[property.kind]
+  if (judgedOn === 'scripts') throw new KernelBug('a script is not judged on states')
+  return { judgedOn, property } as ClassifiedProperty<P>
+}
 
 /** A property, its result, or its entry in a trace. A trace may name a kind that is not in the table. */
 interface HasKind {
@@ -136,6 +151,9 @@ export const isHistoryProperty = <P extends HasKind>(property: P): property is P
 
 export const isStepProperty = <P extends HasKind>(property: P): property is PropertyJudgedOn<P, 'steps'> =>
   semanticsOf(property)?.judgedOn === 'steps'
+
+export const isScript = <P extends HasKind>(property: P): property is PropertyJudgedOn<P, 'scripts'> =>
+  semanticsOf(property)?.judgedOn === 'scripts'
 
 /** Whether the property can only be violated by an infinite behaviour. */
 export function isLiveness<P extends { readonly kind: string }>(property: P): property is P & { kind: LivenessKind } {

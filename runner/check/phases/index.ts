@@ -14,6 +14,7 @@ import { reportViolations } from './report.js'
 import { finishRunsAfterError, sampleRuns } from './runs.js'
 import { addSavedFailures } from './saved.js'
 import { proveSmallerScopes } from './scopes.js'
+import { followScripts } from './scripts.js'
 import { addShardFindings } from './shards.js'
 import { shrinkFindings } from './shrink.js'
 import { addStoredViolations, replayWitnesses, storeWitnesses } from './stored-witnesses.js'
@@ -39,6 +40,7 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
       besideBoundedSearch(shrink),
       reportViolations,
       shortenExtraRound,
+      followScripts,
       sampleLateRuns,
       guideSafety,
       finishRunsAfterError,

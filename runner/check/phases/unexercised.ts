@@ -1,8 +1,10 @@
 /** Finds what the target declared and never exercised, and withdraws the passes that this makes vacuous. */
+
 import { mergeActivities } from '../../../explore/judging/coverage/index.js'
 import { factsOfUnexercised } from '../../../explore/verdicts/ledger/index.js'
 import { unsupportedProperties } from '../../../explore/verdicts/unexercised/index.js'
 import { eventDefinitionOf, isMessageEvent } from '../../../kernel/base/events/index.js'
+import { isScript } from '../../../kernel/base/property-kinds/index.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
 import { unexercisedBy } from '../unexercised.js'
 
@@ -31,7 +33,8 @@ function unexercisedSoFar(state: CheckState) {
   // Only searches of the configuration itself count: a restriction has other operations and budgets.
   const activity = mergeActivities([runs.activity, work.livenessActivity, work.searched?.requested.activity])
   // A counterexample may come from a phase that records nothing else, such as a saved failure.
-  const events = [...outcome.counterexamples.values()].flatMap(({ steps }) => steps.map(({ event }) => event))
+  const violations = [...outcome.counterexamples.values()].filter(({ property }) => !isScript(property))
+  const events = violations.flatMap(({ steps }) => steps.map(({ event }) => event))
   const further = [...(work.furtherBudgets ?? []), ...events.flatMap((event) => eventDefinitionOf(event)?.spends ?? [])]
   return unexercisedBy({ ...outcome, unsupported }, plan.faults, {
     activity: activity && {

@@ -1,6 +1,7 @@
 /** Plans `check --vary`: which suites to vary, what is pinned, and the number of scenarios and runs. */
 
 import type { ScenarioPins } from '../../../explore/analyses/vary/index.js'
+import { isScript } from '../../../kernel/base/property-kinds/index.js'
 import { settingsToFields } from '../../../kernel/index.js'
 import { propertyTitle } from '../../../traces/index.js'
 import { applicableFaults } from '../../loading/fault-budgets.js'
@@ -65,11 +66,14 @@ export async function varyPlan(words: readonly string[], flags: CheckFlags): Pro
 
 function varyTarget(target: Target, { property, config, faults }: CheckFlags): VaryTarget {
   const { suite, protocol, caughtBy } = target
-  const properties = suite.properties.filter(selectorFor(suite, property ?? caughtBy ?? undefined))
+  // A script is written for its own configurations, and not for generated ones.
+  const properties = suite.properties
+    .filter(selectorFor(suite, property ?? caughtBy ?? undefined))
+    .filter((each) => !isScript(each))
   // `target.config` cannot be used: it turns fields that happen to equal a named configuration into that name.
   const isNamed = config !== undefined && Object.hasOwn(protocol.definition.configs, config)
   const fields =
     config === undefined || isNamed ? undefined : settingsToFields(protocol.definition.fields, JSON.parse(config))
   const pins = { base: isNamed ? config : undefined, fields, faults: applicableFaults(target, faults) }
-  return { ...target, properties, notSampled: [], pins }
+  return { ...target, properties, notSampled: [], scripts: [], pins }
 }

@@ -126,7 +126,7 @@ async function checkNeighbours(
   const found = named.map(async ({ target: whole, plan }): Promise<BeyondBounds[]> => {
     const properties = whole.properties.filter((property) => varied.properties.includes(property))
     if (whole.protocol !== varied.protocol || properties.length === 0) return []
-    const target = { ...whole, properties, notSampled: [] }
+    const target = { ...whole, properties, notSampled: [], scripts: [] }
     const { outcome } = await new TargetCheck({ pool, target, plan, stop }, safetyPhases()).nextRound()
     const { beyondBounds } = await checkBeyondBounds(pool, outcome, plan, stop)
     return beyondBounds === undefined ? [] : [beyondBounds]

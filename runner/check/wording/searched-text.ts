@@ -3,7 +3,7 @@
 import type { RequestedSearch, RestrictedSearch } from '../../../explore/analyses/bounded/index.js'
 import { relianceText } from '../../../explore/exhaustive/explicit/reduction/index.js'
 import { toModel } from '../../../explore/exhaustive/model/index.js'
-import { isLiveness, isSafety } from '../../../kernel/base/property-kinds/index.js'
+import { isLiveness, isSafety, isScript } from '../../../kernel/base/property-kinds/index.js'
 import { count } from '../../../traces/render/index.js'
 import { applicableFaults } from '../../loading/fault-budgets.js'
 import { holdsInAllStates } from '../proof.js'
@@ -48,6 +48,7 @@ function restrictedText({ restriction, states }: RestrictedSearch): string {
 /** The outcome of a valid property other than a `sometimes`: `proved`, or `passed` and within which limits. */
 export function passText(outcome: TargetOutcome, property: CheckedProperty): string {
   if (isLiveness(property)) return livenessPassText(property)
+  if (isScript(property)) return 'can be followed'
   return holdsInAllStates(outcome, property)
     ? `proved${constraintQualifier(outcome.target)}`
     : `passed ${count(outcome.runs, 'run')}`

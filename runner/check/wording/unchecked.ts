@@ -1,10 +1,11 @@
 /** Finds the common faults and the configurations that a check left out, and the commands that check them. */
+
 import type { Activity } from '../../../explore/judging/coverage/index.js'
 import { findObstacle } from '../../../explore/verdicts/unexercised/index.js'
 import { listText } from '../../../kernel/base/index.js'
 import { type Budgets, catchModelError, implementationOf, modelKind } from '../../../kernel/index.js'
 import { type BudgetName, buildCluster, type Cluster } from '../../../kernel/system/index.js'
-import { propertiesFor } from '../../../properties/index.js'
+import { propertiesAndScriptsFor } from '../../../properties/internal.js'
 import { count } from '../../../traces/render/index.js'
 import type { FaultBudgets } from '../../loading/fault-budgets.js'
 import { configName, scopesOf, type Target } from '../../loading/targets.js'
@@ -53,7 +54,7 @@ export function findUnchecked(
 ): Unchecked[] {
   const { target } = checked[0]!
   const all = Object.keys(target.protocol.definition.configs)
-  const bare = all.filter((config) => propertiesFor(target.suite, config).length === 0)
+  const bare = all.filter((config) => propertiesAndScriptsFor(target.suite, config).length === 0)
   const named = after(configName(target), all).filter(
     (config) => !bare.includes(config) && !checked.some((each) => each.target.config === config),
   )

@@ -52,6 +52,7 @@ const withoutSearches = (plan: SamplingPlan): SamplingPlan => ({
   firstRound: undefined,
   searchStates: 0,
   guided: undefined,
+  scripts: undefined,
   livenessStates: { initial: 0, max: 0 },
   expectationsOnly: true,
 })

@@ -4,6 +4,7 @@ import { type Signal, signal } from '@preact/signals'
 import { useEffect, useMemo } from 'preact/hooks'
 import { actionWords } from '../../../machine/action-words.js'
 import type { MachinePage } from '../../../report/space.js'
+import { SCRIPT_WORDS } from '../../../script-words.js'
 import type { Sign } from '../../help-dialog.js'
 import { Code, Heading, useSources } from '../../panels/code.js'
 import { ChangeList, ValueOutline } from '../../panels/value.js'
@@ -13,6 +14,8 @@ import { type Tree, treeOf } from '../../state/tree.js'
 import { DataTable, Scroller } from '../../tables.js'
 import { isolatedText } from '../../text.js'
 import { type PageFrame, PageLayout, type Shortcut } from '../frame.js'
+
+const SCRIPT_VERDICTS = { followed: 'valid', impossible: 'invalid', undecided: 'unknown' } as const
 
 export function MachineScreen({ page, frame }: { page: MachinePage; frame: PageFrame }) {
   const step = useMemo(() => signal(page.steps.length - 1), [page])
@@ -29,24 +32,28 @@ export function MachineScreen({ page, frame }: { page: MachinePage; frame: PageF
     { keys: ['Home'], description: 'the start', act: goTo(0) },
     { keys: ['End'], description: 'the last step', act: goTo(last) },
   ]
-  const { property, machine, facts, why, lasso } = page
+  const { property, machine, facts, why, lasso, script } = page
+  const isViolation = property !== undefined && script === undefined
   return (
     <PageLayout
       frame={frame}
-      verdict={property === undefined ? undefined : 'invalid'}
+      verdict={script ? SCRIPT_VERDICTS[script] : isViolation ? 'invalid' : undefined}
       title={
         property === undefined ? (
           'Trace of states'
         ) : (
           <>
-            {isolatedText(property.name)} <small>({isolatedText(property.kind)}) is violated</small>
+            {isolatedText(property.name)}{' '}
+            <small>
+              ({isolatedText(property.kind)}) {script ? SCRIPT_WORDS[script].verdict : 'is violated'}
+            </small>
           </>
         )
       }
       target={machine}
       facts={facts}
       keys={keys}
-      signs={property === undefined ? SIGNS.slice(0, -1) : SIGNS}
+      signs={isViolation ? SIGNS : SIGNS.slice(0, -1)}
     >
       <main class="recorded machine">
         <section class="panel history" aria-labelledby="steps-title">
@@ -85,7 +92,7 @@ export function MachineScreen({ page, frame }: { page: MachinePage; frame: PageF
                         {isolatedText(text)}
                       </p>
                     ))}
-                    {i === last && property !== undefined && <b class="bad"> ✗</b>}
+                    {i === last && isViolation && <b class="bad"> ✗</b>}
                   </td>
                 </tr>
               ))}

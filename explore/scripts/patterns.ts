@@ -1,0 +1,64 @@
+/** Matches the partial values of a script's lines. */
+
+import { is, isCollection, isKeyed, isRecord, isSet, isValueObject } from 'immutable'
+import { nearestName } from '../../kernel/base/index.js'
+
+const isPlainObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
+  typeof value === 'object' && value !== null && !Array.isArray(value) && !isValueObject(value)
+
+/** An object matches a value that has at least its fields, an array one with exactly its elements, and anything else its equal. */
+export function matchesPattern(pattern: unknown, value: unknown): boolean {
+  if (Array.isArray(pattern)) return matchesElements(pattern, value)
+  if (!isPlainObject(pattern)) return is(pattern, value)
+  const fields = fieldsOf(value)
+  return fields !== undefined && Object.entries(pattern).every(([key, part]) => matchesPattern(part, fields.get(key)))
+}
+
+function matchesElements(patterns: readonly unknown[], value: unknown): boolean {
+  if (!Array.isArray(value) && !isCollection(value)) return false
+  const elements = [...(value as Iterable<unknown>)]
+  if (elements.length !== patterns.length) return false
+  if (isSet(value) || isKeyed(value)) return matchesInAnyOrder(patterns, elements, matchesPattern)
+  return patterns.every((pattern, i) => matchesPattern(pattern, elements[i]))
+}
+
+/** Whether each pattern matches an element of its own. */
+export function matchesInAnyOrder<Pattern, Element>(
+  patterns: readonly Pattern[],
+  elements: readonly Element[],
+  matches: (pattern: Pattern, element: Element) => boolean,
+): boolean {
+  if (patterns.length === 0) return true
+  return elements.some(
+    (element, i) =>
+      matches(patterns[0]!, element) && matchesInAnyOrder(patterns.slice(1), elements.toSpliced(i, 1), matches),
+  )
+}
+
+/** The keys of a map become strings, as those of a pattern are. */
+function fieldsOf(value: unknown): ReadonlyMap<string, unknown> | undefined {
+  if (isRecord(value) || isKeyed(value))
+    return new Map([...(value as Iterable<[unknown, unknown]>)].map(([key, part]) => [String(key), part]))
+  return isPlainObject(value) ? new Map(Object.entries(value)) : undefined
+}
+
+/** Finds a field of the pattern that none of the values has, although they have one with nearly its name. */
+export function findTypoInPattern(
+  pattern: unknown,
+  values: readonly unknown[],
+): { readonly given: string; readonly meant: string } | undefined {
+  if (!isPlainObject(pattern)) return undefined
+  // The keys of a map are data, and may well be absent.
+  const records = values.flatMap((value) => (isKeyed(value) ? [] : (fieldsOf(value) ?? [])))
+  const known = [...new Set(records.flatMap((fields) => [...fields.keys()]))]
+  for (const [given, part] of Object.entries(pattern)) {
+    const meant = known.includes(given) ? undefined : nearestName(given, known)
+    if (meant !== undefined) return { given, meant }
+    const nested = findTypoInPattern(
+      part,
+      records.map((fields) => fields.get(given)),
+    )
+    if (nested !== undefined) return nested
+  }
+  return undefined
+}

@@ -1,0 +1,61 @@
+/**
+ * Follows the scripts of the configuration, and searches on from each. For other properties it adds violations to the ledger, and
+ * nothing else. A script that `--property` leaves out gets no verdict, but still leads the search for those that it selects.
+ */
+import { isSafety } from '../../../kernel/base/property-kinds/index.js'
+import { type AnyScript, scriptsFor } from '../../../properties/internal.js'
+import { continueInPool, followInPool, type ScriptContext, type ScriptPlan } from '../../scripts/index.js'
+import { breaksContract } from '../bail.js'
+import type { CheckPhase, CheckState } from '../check-state.js'
+
+export const followScripts: CheckPhase = {
+  async run(state) {
+    const { target, plan, round, work, ledger } = state
+    if (plan.scripts === undefined) return
+    const isLastTurn = round.isLast && plan.quick === undefined && !work.isCutByOtherConfig
+    const steps = plan.scripts.steps[isLastTurn ? 'last' : 'first']
+    const isRepeat = state.scriptSteps !== undefined
+    if (isRepeat && (steps <= state.scriptSteps! || breaksContract(state.verdicts()))) return
+    state.scriptSteps = steps
+    for (const script of scriptsFor(target.suite, target.config)) {
+      const isNeeded = target.scripts?.includes(script) || openProperties(state).length > 0
+      if (isNeeded && ledger.about(script.name).script === undefined) await follow(state, script, plan.scripts)
+      await searchOn(state, script, steps)
+    }
+  },
+}
+
+const contextOf = ({ inputs: { pool, stop }, wire }: CheckState): ScriptContext => ({ pool, stop, wire })
+
+async function follow(state: CheckState, script: AnyScript, { states }: ScriptPlan): Promise<void> {
+  state.announce(`script '${script.name}'`)
+  const { diagnostics, ...result } = await followInPool(contextOf(state), script, states)
+  state.diagnostics.merge(diagnostics)
+  state.ledger.add({ type: 'script', property: script.name, ...result })
+}
+
+/** The safety properties that are neither violated nor proved. Of a planted bug, only the one that must catch it matters. */
+function openProperties({ target, ledger, isAnswered }: CheckState): string[] {
+  if (isAnswered) return []
+  return target.properties
+    .filter((property) => isSafety(property) && (target.caughtBy ?? property.name) === property.name)
+    .map(({ name }) => name)
+    .filter((name) => !ledger.hasWitness(name) && !ledger.holdsEverywhere(name))
+}
+
+async function searchOn(state: CheckState, { name }: AnyScript, steps: number): Promise<void> {
+  const { ledger, plan } = state
+  const { path, verdict } = ledger.about(name).script ?? {}
+  const open = openProperties(state)
+  if (path === undefined || open.length === 0) return
+  state.announce(`search from the script '${name}'`)
+  // The script's author is after one violation, which need not be the first.
+  const until = plan.bail ? state.verdicts().flatMap((each) => (state.isDecisive(each) ? each.name : [])) : []
+  const request = { path, seed: plan.seed, depth: plan.depth, steps: verdict?.verdict === 'valid' ? steps : 0, until }
+  await continueInPool(contextOf(state), open, request, (findings) => {
+    for (const { property, path, threw } of findings) {
+      const origin = { fromScript: name, ...(threw !== undefined && { reason: threw }) }
+      ledger.add({ type: 'witness', property, source: 'script', verdict: 'invalid', origin, path })
+    }
+  })
+}
