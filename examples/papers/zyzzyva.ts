@@ -6,7 +6,7 @@
  *     npx faultline check examples/papers/zyzzyva.ts/published --bail
  *
  * The error: a new primary prefers a commit certificate to evidence from a later view.
- * The fix: it ranks all evidence by view.
+ * The fix: it ranks all evidence by view. `zyzzyva-script.ts` tells the attack as a script.
  *
  * Source: Kotla et al., "Zyzzyva: Speculative Byzantine Fault Tolerance" (2007), and for the error Abraham et al.,
  * "Revisiting Fast Practical Byzantine Fault Tolerance" (2017). The model was compared with their abstracts and with
@@ -216,7 +216,7 @@ const certified = (reports: Report[]): Stamp[] =>
 const mergeEvidence = (evidence: Stamp[]): string =>
   evidence.reduce((kept, { history }) => (history.startsWith(kept) ? history : kept), '')
 
-const zyzzyva = protocol({
+export const zyzzyva = protocol({
   name: 'zyzzyva',
   roles: { replica, caller },
   rules: { historyFor: (reports) => mergeEvidence([...certified(reports), ...speculated(reports)]) },
@@ -228,7 +228,7 @@ const zyzzyva = protocol({
 })
 
 /** The sort is stable, so a certificate still takes precedence within a view. */
-const latestView = variant(zyzzyva, 'latest-view', {
+export const latestView = variant(zyzzyva, 'latest-view', {
   rules: {
     historyFor: (reports) =>
       mergeEvidence([...certified(reports), ...speculated(reports)].sort((a, b) => b.view - a.view)),
@@ -237,7 +237,7 @@ const latestView = variant(zyzzyva, 'latest-view', {
 
 type View = ViewOf<typeof zyzzyva>
 
-const properties = [
+export const properties = [
   always<View>(
     'completed requests agree on the history',
     ({ nodes }) => {
