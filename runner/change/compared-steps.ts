@@ -1,7 +1,7 @@
 /** The part of a job's answer that says whether its steps differed from those of the base. */
 import { type ComparedSteps, StepWatch } from '../../explore/analyses/differences/index.js'
 import { judgedSteps } from '../../explore/judging/coverage/index.js'
-import { changedBaseOf } from '../loading/changed-base.js'
+import { previousModelOf } from '../loading/changed-base.js'
 import { loadWireTarget, type WireTarget } from '../loading/wire-target.js'
 import type { JobAnswer } from '../workers/executor.js'
 import type { Job } from '../workers/messages.js'
@@ -36,7 +36,7 @@ export async function withComparedSteps(
   run: () => Promise<JobAnswer>,
 ): Promise<JobAnswer> {
   const { suite, protocol } = await loadWireTarget(target)
-  const base = protocol === suite.protocol ? changedBaseOf(suite) : undefined
+  const base = protocol === suite.protocol ? previousModelOf(suite) : undefined
   if (base === undefined) return run()
   const watch = new StepWatch(protocol, base, { shouldStop, comparesAll: type === 'scopes' })
   const running = lastWatch.then(() => {

@@ -2,7 +2,7 @@
 import { type ComparedSteps, hasOtherSettings } from '../../explore/analyses/differences/index.js'
 import { FIRST_LATE_RUN } from '../../explore/index.js'
 import { type Budgets, modelKind, protocolName } from '../../kernel/index.js'
-import { changedBaseOf } from '../loading/changed-base.js'
+import { previousModelOf } from '../loading/changed-base.js'
 import type { Target } from '../loading/targets.js'
 import type { WireTarget } from '../loading/wire-target.js'
 import type { WorkerPool } from '../workers/pool.js'
@@ -30,7 +30,7 @@ const keyOf = ({ reference: { file, suite, variant }, config }: Pick<WireTarget,
   JSON.stringify([file, suite, variant, config])
 
 const isChanged = ({ suite, protocol }: Target): boolean =>
-  protocol === suite.protocol && modelKind(protocol).hasNetwork && changedBaseOf(suite) !== undefined
+  protocol === suite.protocol && modelKind(protocol).hasNetwork && previousModelOf(suite) !== undefined
 
 const differs = ({ compared }: Answer): boolean => compared !== undefined && compared.differing.length > 0
 
@@ -73,7 +73,7 @@ export class EffectWatch {
     const answers = this.#answers.get(keyOf(target))?.filter(({ start }) => start === undefined || start < runsEnd)
     if (answers === undefined || !isChanged(target)) return {}
     const { suite, protocol, config, exhaustive } = target
-    const base = changedBaseOf(suite)!
+    const base = previousModelOf(suite)!
     const effect = (difference: ChangeEffect['difference']) => ({
       changeEffect: { base: protocolName(base), difference, complete: isComplete && difference !== 'unknown' },
     })

@@ -89,7 +89,7 @@ export function searchRunner(
     const peakMemoryBytes = currentHost().memory.peak()
     const unreached = (await lines?.unreached([outcome]))?.unreached.get(outcome.target)
     const failingFaults = flags.suggestsFaults ? await failingFaultsAfter(pool, outcome, flags.faults) : undefined
-    const isUntested = flags.suggestsFaults && outcome.changeEffect?.difference === 'none'
+    const isUntested = flags.suggestsFaults && ['none', 'settings'].includes(outcome.changeEffect?.difference ?? '')
     const effectiveScope = isUntested ? await findEffectiveScope(pool, outcome.target, stop) : undefined
     const context = {
       files,

@@ -14,3 +14,9 @@ export function changedBaseOf(suite: Suite): AnyProtocol | undefined {
   while (base !== undefined && base.variant !== null) base = baseOf(base)
   return base === undefined || hasSameCode(base, protocol) ? undefined : base
 }
+
+/** The model before the last change. A variant is compared with the one it was made from, whose own changes would hide its. */
+export function previousModelOf(suite: Suite): AnyProtocol | undefined {
+  const base = changedBaseOf(suite)
+  return base !== undefined && suite.protocol.variant !== null ? (baseOf(suite.protocol) ?? base) : base
+}

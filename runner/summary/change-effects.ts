@@ -63,7 +63,7 @@ export function effectNotes(
   names = FLAGS,
 ): string[] {
   return effects.flatMap((effect) => {
-    const text = effect.difference === 'steps' ? proofsText(effect) : untestedText(effect, isQuick === true, names)
+    const text = untestedText(effect, isQuick === true, names) ?? proofsText(effect)
     const isAlone = effects.length === 1 && evidence.length === effect.configs
     return text === undefined ? [] : isAlone ? text : `${effect.target}: ${text}`
   })
@@ -78,19 +78,21 @@ function proofsText({ configs, effective, proved, provedAsBase }: EffectSummary)
   return `The change took effect in ${effective} of ${count(configs, 'configuration')}, but not in ${which}.`
 }
 
-function untestedText(effect: EffectSummary, isQuick: boolean, names: OptionNames): string {
+function untestedText(effect: EffectSummary, isQuick: boolean, names: OptionNames): string | undefined {
   const { difference, base, complete } = effect
+  if (difference === 'steps') return undefined
   const found = complete
-    ? `No reachable step differs from the base, ${base}`
+    ? `No step differs from the base, ${base}, in any state`
     : `No step differed from the base, ${base}`
-  if (difference === 'settings') return `${found}: only new or edited settings were tested.`
-  const lead =
-    difference === 'none'
-      ? `${found}, so only the base's behaviour was tested.`
-      : `No step was seen to differ from the base, ${base}, but not all were compared. The change may be untested.`
+  const lead = {
+    none: `${found}, so only the base's behaviour was tested.`,
+    settings: `${found}, so only the base's handlers were tested, with other settings.`,
+    unknown: `No step was seen to differ from the base, ${base}, but not all were compared. The change may be untested.`,
+  }[difference]
   if (effect.effectiveScope !== undefined)
     return `${lead} The change takes effect with --config ${effect.effectiveScope}.`
-  return `${lead} Unless it is a refactoring, try ${attemptsAt(effect, isQuick, names).join(', then ')}.`
+  const condition = difference === 'settings' ? 'If you changed a handler too' : 'Unless it is a refactoring'
+  return `${lead} ${condition}, try ${attemptsAt(effect, isQuick, names).join(', then ')}.`
 }
 
 /** The cheapest come first. */

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { System, vocabularyOf } from '../../../kernel/index.js'
 import { quorumStore } from '../../../models/quorum-store/index.js'
-import { twoPhaseCommit } from '../../../models/two-phase-commit/index.js'
+import { decide, twoPhaseCommit } from '../../../models/two-phase-commit/index.js'
 import { erased } from '../../../test/protocols.js'
 import { latenciesOf } from '../cap/latency.js'
 import { compareCosts } from './compare.js'
@@ -82,6 +82,16 @@ test('a run that has spent its timeouts saves nothing', () => {
   const cut = { protocol: erased(deferred), options: { config: 'willing', faults: { timeout: 0 } } }
   expect(measureRun(new System(cut.protocol, cut.options), 0)).toMatchObject({ isFinished: false, hasPending: true })
   expect(compareCosts(cut, willing, never)).toEqual([])
+})
+
+test('giving up early saves nothing', () => {
+  const givesUp = variant(twoPhaseCommit, 'gives-up', {
+    coordinator: {
+      invoke: { commit: (state, { id }, { nodes }) => decide(state.set('op', id), 'abort', nodes.participant) },
+    },
+  })
+  expect(measureRun(new System(erased(givesUp), { config: 'willing' }), 0).operations).toMatchObject([{ delays: 0 }])
+  expect(compareCosts(model(givesUp, 'willing'), willing, never)).toEqual([])
 })
 
 test('two samples of one distribution do not differ, although their extremes do', () => {

@@ -63,7 +63,14 @@ function measuredSystem({ protocol, options }: MeasuredModel): System {
 
 type Quantity = Pick<CostDifference, 'operation' | 'measure'>
 
-function differences(own: readonly RunCost[], others: readonly RunCost[], outlyingMin: number): CostDifference[] {
+/** A run with a response that the other model never gave has done other work: an abort is no cheaper commit. */
+function comparableWith(others: readonly RunCost[], runs: readonly RunCost[]): RunCost[] {
+  const known = new Set(others.flatMap(({ responses }) => responses))
+  return runs.filter(({ responses }) => responses.every((response) => known.has(response)))
+}
+
+function differences(ownRuns: readonly RunCost[], baseRuns: readonly RunCost[], outlyingMin: number): CostDifference[] {
+  const [own, others] = [comparableWith(baseRuns, ownRuns), comparableWith(ownRuns, baseRuns)]
   return quantitiesOf([...own, ...others]).flatMap((quantity) => {
     const [ownValues, baseValues] = [valuesByRun(own, quantity), valuesByRun(others, quantity)]
     // The larger of two samples would leave the range of the smaller one by chance.
@@ -72,7 +79,7 @@ function differences(own: readonly RunCost[], others: readonly RunCost[], outlyi
       runs.slice(0, size).filter((values) => values.some((value) => value < min || value > max)).length
     const [changed, base] = [rangeOf(ownValues.flat()), rangeOf(baseValues.flat())]
     const outlying = Math.max(countOutside(ownValues, base), countOutside(baseValues, changed))
-    return outlying < outlyingMin ? [] : { ...quantity, changed, base, sampledRuns: own.length }
+    return outlying < outlyingMin ? [] : { ...quantity, changed, base, sampledRuns: ownRuns.length }
   })
 }
 

@@ -3,7 +3,7 @@
  * arrive at the same time do so in any order. A timer fires only if no message can arrive, as if timeouts were long.
  */
 import seedrandom from 'seedrandom'
-import { clientOf, EVENT, isQuiescent, kindOf, type System } from '../../../kernel/index.js'
+import { canonicalText, toJson, clientOf, EVENT, isQuiescent, kindOf, type System } from '../../../kernel/index.js'
 import { afterStep, type ChainedState, positionInFlight, stepsOfKinds, takeChained, withChainsOf } from './chains.js'
 
 export interface OperationCost {
@@ -17,6 +17,8 @@ export interface OperationCost {
 export interface RunCost {
   /** Only those that succeeded. */
   readonly operations: readonly OperationCost[]
+  /** The `f`, outcome and value of each response, as text. */
+  readonly responses: readonly string[]
   readonly messages: number
   /** Whether a timer or a node's start sent a message, which belongs to no operation. */
   readonly hasBackgroundMessages: boolean
@@ -43,6 +45,7 @@ export function measureRun(system: System, index: number): RunCost {
   const below = (limit: number): number => Math.floor(random() * limit)
   const pending = new Map<number, Operation>()
   const delays = new Map<Operation, number>()
+  const responses: string[] = []
   let now = withChainsOf(0, system, system.initial)
   let causes: (Operation | undefined)[] = now.messages.map(() => undefined)
   let [messages, hasBackgroundMessages, steps] = [causes.length, causes.length > 0, 0]
@@ -63,15 +66,16 @@ export function measureRun(system: System, index: number): RunCost {
     messages += log.added.length
     if (cause !== undefined) cause.messages += log.added.length
     else hasBackgroundMessages ||= log.added.length > 0
-    for (const { operation, type } of log.reaction?.completions ?? []) {
+    for (const { operation, type, value } of log.reaction?.completions ?? []) {
       const ended = pending.get(operation)
       if (ended !== undefined && type === 'ok') delays.set(ended, now.last - ended.invokedAt)
+      if (ended !== undefined) responses.push(canonicalText(toJson([ended.f, type, value ?? null])))
       pending.delete(operation)
     }
   }
   const operations = [...delays].map(([{ f, messages }, delays]) => ({ f, delays, messages }))
   const isFinished = steps < STEPS_MAX && isQuiescent(system, now.state)
-  return { operations, messages, hasBackgroundMessages, isFinished, hasPending: pending.size > 0 }
+  return { operations, responses, messages, hasBackgroundMessages, isFinished, hasPending: pending.size > 0 }
 }
 
 function nextEvents(system: System, { state, messages }: ChainedState, prefersInvocation: boolean): number[] {

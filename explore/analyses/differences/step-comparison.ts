@@ -34,9 +34,9 @@ export class StepComparison {
   readonly #values: BaseValues
   /** By reaction id. They depend on no other step, and so on no order of the jobs. */
   readonly #results = new Map<number, StepResult>()
-  /** Undefined if the base cannot run in this scenario, or lacks one of its nodes. */
+  /** Undefined if the base cannot run in this scenario. */
   #base: System | undefined
-  /** By node of the changed model: its index in the base. */
+  /** By node of the changed model: its index in the base, or -1 for a node of an added role. */
   readonly #nodes: readonly number[]
 
   constructor(
@@ -47,7 +47,7 @@ export class StepComparison {
     const built = catchModelError(() => baseSystemFor(own, original))
     const ids = built instanceof ModelError ? [] : built.cluster.nodes.map(({ id }) => id)
     this.#nodes = own.cluster.nodes.map(({ id }) => ids.indexOf(id))
-    this.#base = built instanceof ModelError || this.#nodes.includes(-1) ? undefined : built
+    this.#base = built instanceof ModelError ? undefined : built
   }
 
   isKnownToDiffer(id: number): boolean {
@@ -65,8 +65,7 @@ export class StepComparison {
       for (const path of result ?? []) added.add(path)
       return result !== null
     }
-    if (!this.#nodes.every((node, i) => accept(this.#matchOf(reactions.start(i), this.#base!.reactions.start(node)))))
-      return true
+    if (!this.#nodes.every((_, node) => accept(this.#resultOfStart(node)))) return true
 
     // A step waits until the one that made its input has shown which classes the base uses.
     for (let open = ids, mayWait = true; open.length > 0; ) {
@@ -99,9 +98,22 @@ export class StepComparison {
 
   #resultOf(id: number, mayWait: boolean): StepResult | undefined {
     if (this.#results.has(id)) return this.#results.get(id)
-    const result = this.#runsBaseCode(this.own.reactions.reaction(id)) ? SAME : this.#compare(id, mayWait)
+    const step = this.own.reactions.reaction(id)
+    if (this.#nodes[this.own.locals.nodeOf(step.before)] === -1) return this.#resultAtAddedNode(step)
+    const result = this.#runsBaseCode(step) ? SAME : this.#compare(id, mayWait)
     if (result !== undefined) this.#results.set(id, result)
     return result
+  }
+
+  #resultOfStart(node: number): StepResult {
+    const [start, twin] = [this.own.reactions.start(node), this.#nodes[node]!]
+    return twin === -1 ? this.#resultAtAddedNode(start) : this.#matchOf(start, this.#base!.reactions.start(twin))
+  }
+
+  /** An added node changes nothing while it only starts, crashes and restarts in silence. */
+  #resultAtAddedNode({ stimulus, sends, completions }: Reaction): StepResult {
+    const isInput = [STIMULUS.receive, STIMULUS.timeout, STIMULUS.invoke].includes(stimulusKind(stimulus))
+    return isInput || sends.length + completions.length > 0 ? null : SAME
   }
 
   /** A variant shares most handlers with its base, and they need no second call. */
@@ -173,6 +185,7 @@ export class StepComparison {
     switch (kind) {
       case STIMULUS.receive: {
         const [from, to] = [this.#nodes[messages.senderOf(operand)]!, this.#nodes[messages.receiverOf(operand)]!]
+        if (from === -1) throw new ModelError(LOCATION, 'expected a sender that the base has')
         const body = this.#values.convert(messages.bodyOf(operand), messages.typeOf(operand), omitted)
         return stimulusOf(kind, base.messages.envelopeOf(from, to, body, LOCATION))
       }

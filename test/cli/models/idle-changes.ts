@@ -1,8 +1,9 @@
 /** Variants whose changes take effect in some configurations, or in none. */
-import { suite, vocabularyOf } from 'faultline'
+import { suite, type VocabularyOf, vocabulary, vocabularyOf } from 'faultline'
 import { quorumStore } from 'faultline/models/quorum-store'
 import { twoPhaseCommit } from 'faultline/models/two-phase-commit'
 import { propertiesOf, sometimes } from 'faultline/properties'
+import { Record } from 'immutable'
 
 const ATOMIC = 'no participant commits while another aborts'
 const { variant, next, send } = vocabularyOf(twoPhaseCommit, { messages: { reminder: {} } })
@@ -20,6 +21,28 @@ const manyParticipants = variant(twoPhaseCommit, 'many-participants', (original)
 }))
 
 export const idle = suite(manyParticipants, propertiesOf(twoPhaseCommit, ATOMIC))
+
+const remembersVotes = variant(twoPhaseCommit, 'remembers-votes', (original) => ({
+  coordinator: { durable: [...original.coordinator.durable, 'yes'] },
+}))
+const onTop = variant(remembersVotes, 'on-top', (original) => ({
+  participant: { receive: { decide: (...args) => original.participant.receive.decide(...args) } },
+}))
+
+export const layered = suite(onTop, propertiesOf(twoPhaseCommit, ATOMIC))
+
+type Base = VocabularyOf<typeof twoPhaseCommit>
+const { role, protocol } = vocabulary<Omit<Base, 'role'> & { role: Base['role'] | 'auditor' }>()
+const { roles, cluster } = twoPhaseCommit.definition
+const Auditor = Record({ reports: 0 })
+const withAuditor = protocol({
+  ...twoPhaseCommit.definition,
+  name: 'with-auditor',
+  roles: { ...roles, auditor: role({ init: () => Auditor() }) },
+  cluster: (config) => ({ ...cluster(config), auditor: 1 }),
+})
+
+export const unaudited = suite(withAuditor, propertiesOf(twoPhaseCommit, ATOMIC))
 
 const store = vocabularyOf(quorumStore)
 

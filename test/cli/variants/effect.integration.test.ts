@@ -24,12 +24,26 @@ test('a pass without a difference says so last, after the code of the variant th
   expect(flowed(proof.stdout)).toMatch(
     /Never ran: participant\.receive\.reminder, .*idle-changes\.ts:\d+, coordinator\.recover/,
   )
-  expect(flowed(proof.stdout)).toContain('No reachable step differs from the base')
+  expect(flowed(proof.stdout)).toContain('No step differs from the base, two-phase-commit, in any state')
 })
 
 test('generated scenarios say so too', async () => {
   const { stdout } = await quickly(['check', IDLE, '--vary', '--scenarios', '3', '--runs', '10'])
   expect(flowed(stdout)).toMatch(/No step differed from the base.* try a configuration that reaches the change\./)
+})
+
+test.each([
+  ['a variant of a variant', 'layered', { base: 'two-phase-commit/remembers-votes', difference: 'none' }],
+  ['a role that never acts', 'unaudited', { base: 'two-phase-commit', difference: 'settings' }],
+])('an idle change does not hide behind %s', async (_, name, effect) => {
+  const { changeEffect } = await resultOf([
+    'check',
+    `${model('idle-changes.ts')}/${name}`,
+    '--config',
+    'willing',
+    '--quick',
+  ])
+  expect(changeEffect).toMatchObject(effect)
 })
 
 test.each([
