@@ -1,5 +1,5 @@
 /** The part of a job's answer that says whether its steps differed from those of the base. */
-import { type ComparedSteps, StepWatch } from '../../explore/analyses/differences/index.js'
+import { type ComparedSteps, DifferenceFinder } from '../../explore/analyses/differences/index.js'
 import { judgedSteps } from '../../explore/judging/coverage/index.js'
 import { previousModelOf } from '../loading/changed-base.js'
 import { loadWireTarget, type WireTarget } from '../loading/wire-target.js'
@@ -38,7 +38,7 @@ export async function withComparedSteps(
   const { suite, protocol } = await loadWireTarget(target)
   const base = protocol === suite.protocol ? previousModelOf(suite) : undefined
   if (base === undefined) return run()
-  const watch = new StepWatch(protocol, base, { shouldStop, comparesAll: type === 'scopes' })
+  const watch = new DifferenceFinder(protocol, base, { shouldStop, comparesAll: type === 'scopes' })
   const running = lastWatch.then(() => {
     judgedSteps.listener = watch
     return run().finally(() => {

@@ -12,7 +12,12 @@ export async function inheritedScopesOf(suite: Suite, suites: readonly Suite[]):
   const base = variant === null || suite.exhaustive?.length ? undefined : await declaringSuite(suite.protocol, suites)
   if (base === undefined) return []
   const added = suite.properties.filter(({ name }) => !base.properties.some((each) => each.name === name))
-  return base.exhaustive.flatMap(({ found: _, ...scope }): Exhaustive[] => {
+  // The first is the default, and a known violation would end its search.
+  const isViolated = ({ found }: Exhaustive): number => Number(found?.length !== undefined)
+  const scopes = base.exhaustive.toSorted(
+    (a, b) => Number(Boolean(a.large)) - Number(Boolean(b.large)) || isViolated(a) - isViolated(b),
+  )
+  return scopes.flatMap(({ found: _, ...scope }): Exhaustive[] => {
     const { name, config, without = [] } = scope
     if (!Object.hasOwn(definition.configs, config)) return []
     // The name of a configuration keeps meaning that configuration, with all its properties.

@@ -62,7 +62,7 @@ export interface Target {
   readonly workload?: WorkloadJson
 }
 
-export const scopesOf = ({ suite, inheritedScopes }: Target): readonly Exhaustive[] =>
+export const exhaustiveScopesOf = ({ suite, inheritedScopes }: Target): readonly Exhaustive[] =>
   inheritedScopes ?? suite.exhaustive ?? []
 
 export const configName = ({ config, exhaustive }: Pick<Target, 'config' | 'exhaustive'>): string =>

@@ -14,4 +14,6 @@ export interface LemmaWaiver {
   readonly lemmas: readonly string[]
   /** The option `waived` as source code, including the entries that the suite has already. */
   readonly code: string
+  /** The number of configurations that the waiver would cover too, and that were not checked. Absent if there are none. */
+  readonly uncheckedConfigs?: number
 }

@@ -2,6 +2,7 @@
 import type { PropertyVerdict } from '../../explore/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { isShipped, modelKind } from '../../kernel/index.js'
+import { propertiesFor } from '../../properties/index.js'
 import { findTitle } from '../../traces/index.js'
 import { relativeTo } from '../platform/file-names.js'
 import type { LemmaWaiver, OnlyLemmas } from './lemma-result.js'
@@ -82,13 +83,27 @@ function waiverFor(configs: readonly TargetResult[], basis: Basis): LemmaWaiver 
     ]
   })
   const code = ['waived: {', ...lines, '},'].join('\n')
-  return { target: name, file: relativeTo('.', reference.file), lemmas, code }
+  const uncheckedConfigs = Object.keys(suite.protocol.definition.configs).filter(
+    (config) => propertiesFor(suite, config).length > 0 && !configs.some(({ target }) => target.config === config),
+  ).length
+  return {
+    target: name,
+    file: relativeTo('.', reference.file),
+    lemmas,
+    code,
+    ...(uncheckedConfigs > 0 && { uncheckedConfigs }),
+  }
 }
 
 /** The sentences that go before a waiver's code. `isEarly` says that a quick check has left the contract unproved. */
-export const waiverAdvice = ({ target, file }: LemmaWaiver, isEarly: boolean): string =>
-  'A lemma describes how a design works inside. Violating one is either intended, or an early sign of a bug. ' +
-  (isEarly
-    ? 'A quick check often misses that bug, so first check without --quick. If the contract still holds and'
-    : 'If') +
-  ` you intend it, put this in the options of suite(protocol, properties, { ... }) for ${target}${file === null ? '' : ` in ${file}`}:`
+export function waiverAdvice({ target, file, uncheckedConfigs }: LemmaWaiver, isEarly: boolean): string {
+  const wider = [...(uncheckedConfigs ? ['all configurations'] : []), ...(isEarly ? ['without --quick'] : [])].join(' ')
+  const condition =
+    wider === ''
+      ? 'If'
+      : `This check may have missed that bug, so first check ${wider}. If the contract still holds and`
+  return (
+    'A lemma describes how a design works inside. Violating one is either intended, or an early sign of a bug. ' +
+    `${condition} you intend it, put this in the options of suite(protocol, properties, { ... }) for ${target}${file === null ? '' : ` in ${file}`}:`
+  )
+}

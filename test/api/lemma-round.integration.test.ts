@@ -53,11 +53,14 @@ test('the first unproved configuration gets it, and only if a lemma is violated'
   expect(await runsOf(false, 'c')).toEqual([100, 100, 100])
 })
 
-test('the waiver asks for a default check after a quick one', async () => {
-  const summaryOf = (quick: boolean) =>
-    summaryFor(suiteWith(true, 'c'), { config: 'first', quick, runs: 20, states: 0 })
-  expect(lemmaReport(await summaryOf(true))).toContain('first check without --quick')
-  expect(lemmaReport(await summaryOf(false))).toMatch(/bug\. If you intend it/)
+test.each([
+  [{ config: 'proved' }, 'first check all configurations. If'],
+  [{ config: 'first', quick: true }, 'first check all configurations without --quick. If'],
+  [{ quick: true }, 'first check without --quick. If'],
+  [{}, 'sign of a bug. If you intend it'],
+])('with %j, the advice for a waiver says: %s', async (flags, advice) => {
+  const summary = await summaryFor(suiteWith(true, 'c'), { ...flags, runs: 20, states: 0 })
+  expect(lemmaReport(summary)).toContain(advice)
 })
 
 test('a violation of the contract that it finds takes the place of the waiver', async () => {

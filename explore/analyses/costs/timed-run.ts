@@ -3,7 +3,7 @@
  * arrive at the same time do so in any order. A timer fires only if no message can arrive, as if timeouts were long.
  */
 import seedrandom from 'seedrandom'
-import { canonicalText, toJson, clientOf, EVENT, isQuiescent, kindOf, type System } from '../../../kernel/index.js'
+import { canonicalText, clientOf, EVENT, isQuiescent, kindOf, type System, toJson } from '../../../kernel/index.js'
 import { afterStep, type ChainedState, positionInFlight, stepsOfKinds, takeChained, withChainsOf } from './chains.js'
 
 export interface OperationCost {

@@ -2,8 +2,6 @@
 import { type AnyProtocol, canonicalText, catchModelError, toJson } from '../../../kernel/index.js'
 import { perConfig } from '../../../kernel/system/index.js'
 
-const OPTIONS = ['cluster', 'workload', 'faults', 'bounds', 'network', 'clock', 'byzantine'] as const
-
 /** Whether the base lacks the named configuration, or gives it other values, nodes, clients, faults or network. */
 export function hasOtherSettings(changed: AnyProtocol, base: AnyProtocol, name: string): boolean {
   const { configs, fields } = base.definition
@@ -16,6 +14,8 @@ export function hasOtherSettings(changed: AnyProtocol, base: AnyProtocol, name: 
 
 function settingsText({ name: model, definition }: AnyProtocol, name: string, fields: readonly string[]): string {
   const config = definition.configs[name]!
+  const { cluster, workload, faults, bounds, network, clock, byzantine } = definition
+  const options = { cluster, workload, faults, bounds, network, clock, byzantine }
   const roles = Object.entries(definition.roles).map(
     ([
       role,
@@ -26,7 +26,7 @@ function settingsText({ name: model, definition }: AnyProtocol, name: string, fi
   )
   const settings = [
     fields.map((field) => Reflect.get(config, field) ?? null),
-    OPTIONS.map((option) => perConfig(model, option, definition[option], config) ?? null),
+    Object.entries(options).map(([name, option]) => perConfig(model, name, option, config) ?? null),
     Object.fromEntries(roles),
   ]
   return canonicalText(toJson(settings))

@@ -1,8 +1,8 @@
 /**
  * Repeats steps of a changed model in its base: the same node in the same state gets the same input at the same time.
  *
- * Two steps are equal if they leave the same state, disk and timers, and send and respond the same. Added fields of states and
- * messages do not count, since they matter only once a step acts on them. Neither do the labels of choices.
+ * Two steps are equal if they leave the same state, disk and timers, and send and respond the same. Added timers, and added fields
+ * of states and messages, do not count, since they matter only once a step acts on them. Neither do the labels of choices.
  */
 import { getOrInsert } from '../../../kernel/base/index.js'
 import { type AnyProtocol, catchModelError, type ErasedRole, ModelError, System } from '../../../kernel/index.js'
@@ -20,6 +20,8 @@ import { BaseValues } from './base-values.js'
 
 /** The paths of the fields that a step adds to the base's messages, such as `vote.round`; null if the step differs. */
 type StepResult = readonly string[] | null
+
+type Outcome = Pick<Reaction, 'after' | 'sends' | 'completions'>
 
 const LOCATION = 'a step of the base'
 const SAME: StepResult = []
@@ -140,9 +142,14 @@ export class StepComparison {
     const first = id - step.alternative
     const result = catchModelError(() => {
       const { unconverted } = this.#values
-      const [local, stimulus] = [this.#localOf(step.before), this.#stimulusOf(step.stimulus, omitted)]
+      const isAddedTimer =
+        stimulusKind(step.stimulus) === STIMULUS.timeout && !this.#hasTimer(stimulusOperand(step.stimulus))
+      const local = this.#localOf(step.before)
+      const stimulus = isAddedTimer ? undefined : this.#stimulusOf(step.stimulus, omitted)
       if (mayWait && this.#values.unconverted > unconverted) return undefined
-      const others = base.reactions.alternatives(local, stimulus, reactions.readingOf(first))
+      // The base does nothing while an added timer fires.
+      if (stimulus === undefined) return this.#matchOf(step, { after: local, sends: [], completions: [] })
+      const others = base.reactions.alternatives(local, stimulus, reactions.timed.readingOf(first))
       // The changed step stands for every time, and one reading of the base's clock does not.
       if (base.reactions.isTimed(base.reactions.reaction(others)) && !reactions.isTimed(step)) return null
       const isAligned = base.reactions.countFrom(others) === step.alternatives
@@ -165,6 +172,7 @@ export class StepComparison {
     const node = this.#nodes[locals.nodeOf(local)]!
     const timers = cluster.timers
       .in(locals.timersOf(local))
+      .filter((timer) => this.#hasTimer(timer))
       .reduce((set, timer) => base.cluster.timers.with(set, this.#timerOf(timer), true), 0)
     const state = this.#values.convert(locals.stateOf(local))
     const { buffered } = base.cluster.nodes[node]!.definition
@@ -172,9 +180,12 @@ export class StepComparison {
     return base.locals.idOf(node, state, timers, locals.flagsOf(local), LOCATION, disk)
   }
 
+  #hasTimer(id: number): boolean {
+    return this.#base!.cluster.timers.names.includes(this.own.cluster.timers.nameOf(id))
+  }
+
   #timerOf(id: number): number {
     const [own, { timers }] = [this.own.cluster.timers, this.#base!.cluster]
-    if (!timers.names.includes(own.nameOf(id))) throw new ModelError(LOCATION, 'expected a timer that the base has')
     const timer = own.of(id)
     return timers.idOf(this.#values.convert(timer) as typeof timer, LOCATION)
   }
@@ -202,11 +213,12 @@ export class StepComparison {
     }
   }
 
-  #matchOf(step: Reaction, other: Reaction): StepResult {
+  #matchOf(step: Reaction, other: Outcome): StepResult {
     const [own, base] = [this.own, this.#base!]
     const [ownDisk, baseDisk] = [own.locals.diskOf(step.after), base.locals.diskOf(other.after)]
+    const { names } = base.cluster.timers
     const isEqual =
-      isSame(timersAndResponsesOf(own, step), timersAndResponsesOf(base, other)) &&
+      isSame(timersAndResponsesOf(own, step, names), timersAndResponsesOf(base, other, names)) &&
       this.#values.matches(own.locals.stateOf(step.after), base.locals.stateOf(other.after)) &&
       (ownDisk === undefined || baseDisk === undefined || this.#values.matches(ownDisk, baseDisk))
     return isEqual ? this.#matchOfSends(step.sends, other.sends) : null
@@ -245,7 +257,12 @@ function handlerAt(role: ErasedRole, entry: string): unknown {
   return table && role[table]?.[entry.slice(table.length + 1)]
 }
 
-const timersAndResponsesOf = ({ cluster, locals, reactions }: System, { after, completions }: Reaction): unknown => [
-  cluster.timers.labelsIn(locals.timersOf(after)).toSorted(),
-  completions.map(({ operation, type, value, error }) => [reactions.operations[operation]!.id, type, value, error]),
-]
+/** Only the timers with these names count. */
+function timersAndResponsesOf(system: System, { after, completions }: Outcome, names: readonly string[]): unknown {
+  const { cluster, locals, reactions } = system
+  const timers = cluster.timers.in(locals.timersOf(after)).filter((id) => names.includes(cluster.timers.nameOf(id)))
+  return [
+    timers.map((id) => cluster.timers.labels[id]).sort(),
+    completions.map(({ operation, type, value, error }) => [reactions.operations[operation]!.id, type, value, error]),
+  ]
+}

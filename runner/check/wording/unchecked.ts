@@ -8,7 +8,7 @@ import { type BudgetName, buildCluster, type Cluster } from '../../../kernel/sys
 import { propertiesAndScriptsFor } from '../../../properties/internal.js'
 import { count } from '../../../traces/render/index.js'
 import type { FaultBudgets } from '../../loading/fault-budgets.js'
-import { configName, scopesOf, type Target } from '../../loading/targets.js'
+import { configName, exhaustiveScopesOf, type Target } from '../../loading/targets.js'
 import { commandForTarget } from './commands.js'
 import { faultKindsText } from './faults-text.js'
 
@@ -58,7 +58,7 @@ export function findUnchecked(
   const named = after(configName(target), all).filter(
     (config) => !bare.includes(config) && !checked.some((each) => each.target.config === config),
   )
-  const declared = scopesOf(target)
+  const declared = exhaustiveScopesOf(target)
     .filter(({ large }) => !large)
     .map(({ name }) => name)
   const others = target.exhaustive === undefined ? named : after(configName(target), declared)

@@ -23,7 +23,7 @@ interface WatchOptions {
 const comparisons = new WeakMap<System, StepComparison>()
 
 /** The result depends only on the steps, and not on what earlier work has left in the caches. */
-export class StepWatch implements StepListener {
+export class DifferenceFinder implements StepListener {
   readonly #differing: Budgets[] = []
   #isStopped = false
   #system: System | undefined

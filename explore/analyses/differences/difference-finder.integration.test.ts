@@ -9,13 +9,13 @@ import { type Checkpoint, searchOf, symbolicSearchOf } from '../../exhaustive/in
 import { Sampler } from '../../index.js'
 import { judgedSteps } from '../../judging/coverage/index.js'
 import { guidedSearch } from '../../random/guided/index.js'
+import { DifferenceFinder } from './difference-finder.js'
 import { hasOtherSettings } from './settings.js'
-import { StepWatch } from './step-watch.js'
 
 interface Log {
   role: 'writer' | 'store'
   message: { type: 'put'; value: number; isUrgent?: true; hop?: number } | { type: 'done' }
-  timer: 'retry'
+  timer: 'retry' | 'watch'
   operation: { f: 'write'; value: number }
   config: { values: number[]; crashes: number; timeouts: number }
 }
@@ -31,6 +31,7 @@ interface Environment {
 /** Like a copy of a file, each call has Record classes of its own. */
 function logModel(edit: string, { network = {}, crashes = 0, timeouts = 0 }: Environment = {}): AnyProtocol {
   const is = (name: string): boolean => edit === name
+  const hasWatchdog = is('an idle added timer') || is('an added timer that acts')
   class Entry extends Record({ value: 0, ...(is('a field of a nested Record') && { note: 'none' }) }) {
     get weight(): number {
       return is('a method') ? 2 : 1
@@ -57,12 +58,16 @@ function logModel(edit: string, { network = {}, crashes = 0, timeouts = 0 }: Env
           send('store', { type: 'put', value: 0 }),
           complete(id, is('a response') ? -1 : value),
           ...(is('a timer') ? [] : [setTimer('retry')]),
+          ...(hasWatchdog ? [setTimer('watch')] : []),
         ]
         return next(state.set('sent', value), ...(is('the order of effects') ? effects.toReversed() : effects))
       },
     },
     receive: { done: (state) => next(state) },
-    timeout: { retry: (state) => next(state.set('sent', is('a timeout') ? 7 : 9)) },
+    timeout: {
+      retry: (state) => next(state.set('sent', is('a timeout') ? 7 : 9)),
+      ...(hasWatchdog && { watch: (state) => next(is('an idle added timer') ? state : state.set('sent', 3)) }),
+    },
   })
   const store = role({
     init: () => Store(),
@@ -128,7 +133,7 @@ const WORK: { readonly [name: string]: (model: AnyProtocol) => unknown } = {
 }
 
 function watch(model: AnyProtocol, base: AnyProtocol, work: (model: AnyProtocol) => unknown, isStopped = false) {
-  const listener = new StepWatch(model, base, { shouldStop: () => isStopped, comparesAll: false })
+  const listener = new DifferenceFinder(model, base, { shouldStop: () => isStopped, comparesAll: false })
   judgedSteps.listener = listener
   try {
     work(model)
@@ -154,6 +159,8 @@ const EDITS: readonly (readonly [edit: string, environment: Environment, differs
   // Quiescence calls this handler, but no run may take the step.
   ['a timeout', {}, false],
   ['a timeout', { timeouts: 1 }, true],
+  ['an idle added timer', { timeouts: 2 }, false],
+  ['an added timer that acts', { timeouts: 2 }, true],
   ['what is durable', {}, false],
   ['what is durable', { crashes: 1 }, true],
   ['recovery', {}, false],
