@@ -1,9 +1,10 @@
 /** Hooks into Immutable, which silently ignores unknown Record fields. They rely on its `RecordInternals`, which are tested first. */
-import { is, isImmutable, isRecord, type RecordOf } from 'immutable'
+import { type Collection, is, isImmutable, isKeyed, isRecord, isSet, type RecordOf } from 'immutable'
 import { ModelError } from '../base/errors.js'
 import { makeWarning } from '../user-code/diagnostics.js'
 import { type Callee, captureStack, findUserCaller } from '../user-code/location.js'
 import { guardState, inspectUnguarded } from '../user-code/scope.js'
+import { defineInspection } from './inspection.js'
 import { FieldTable, FLAT_FIELDS_MAX, hasFlatValues, type RecordValues } from './record-fields.js'
 import { createTrapPrototype, reportCollectionMisuse, reportUnknownRead, reportUnknownWrite } from './unknown-fields.js'
 
@@ -95,13 +96,21 @@ function hookRecords(record: object): object {
     if (guardState.scope !== undefined) guardState.localClasses.add(classPrototype)
   })
   const list = (record as RecordOf<object>).toSeq().toList()
-  forbidProperty(
-    findOwner(list, '@@__IMMUTABLE_ITERABLE__@@'),
-    'length',
-    'it reads .length of an Immutable collection, which is undefined; use .size',
-  )
+  const collections = findOwner(list, '@@__IMMUTABLE_ITERABLE__@@')
+  defineInspection(prototype, (each: RecordOf<object>) => ['Record', each.toObject()])
+  defineInspection(collections, contentsOfCollection)
+  forbidProperty(collections, 'length', 'it reads .length of an Immutable collection, which is undefined; use .size')
   forbidProperty(Object.getPrototypeOf(list), '0', 'it reads [0] of a List, which is undefined; use .get(0)')
   return prototype
+}
+
+/** A Seq may be endless. */
+const INSPECTED_MAX = 1_000
+
+function contentsOfCollection(collection: Collection<unknown, unknown>): readonly [string, unknown] {
+  const first = collection.toSeq().take(INSPECTED_MAX)
+  if (isKeyed(collection)) return ['', new Map(first.entries())]
+  return isSet(collection) ? ['', new Set(first.values())] : ['List', [...first.values()]]
 }
 
 function addFieldTable(classPrototype: object): void {

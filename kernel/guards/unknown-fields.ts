@@ -3,10 +3,11 @@ import { findTypo, suggestName } from '../base/nearest.js'
 import { makeWarning } from '../user-code/diagnostics.js'
 import { type Callee, captureStack, findUserCaller } from '../user-code/location.js'
 import { guardState, inspectUnguarded } from '../user-code/scope.js'
-import { NODES, type Shape, VIEW } from '../user-code/shapes.js'
+import { isRoutineName, NODES, type Shape, VIEW } from '../user-code/shapes.js'
 import { findCall, findKeyInCall, findKeyInFile, readSourceText } from '../user-code/source/file.js'
 import { describeAccess } from '../user-code/source/member-access.js'
 import { calleeNameOf, stringOf } from '../user-code/source/tree.js'
+import { defineInspection } from './inspection.js'
 
 const describeMissing = (field: string, known: readonly string[]): string =>
   `the field '${field}', which does not exist; ${suggestName(field, known)}`
@@ -103,8 +104,13 @@ export function trapUnknownReads<T extends object>(target: T, shape = VIEW): T {
   const report = (owner: object, name: string, hook: Callee): void => {
     guardState.scope?.slips?.onMissing(owner, name, shape, hook)
     // A property that several protocols share may ask whether a role exists.
-    if (shape !== NODES) reportUnknownRead(name, Object.getOwnPropertyNames(owner), hook, 1)
+    if (shape !== NODES && !isRoutineName(name)) reportUnknownRead(name, Object.getOwnPropertyNames(owner), hook, 1)
   }
-  if (!traps.has(shape)) traps.set(shape, createTrapPrototype(report))
+  if (!traps.has(shape)) {
+    const prototype = createTrapPrototype(report)
+    // Its members are computed on demand, which Node would print as `[Getter]`.
+    defineInspection(prototype, (owner: object) => ['', { ...owner }])
+    traps.set(shape, prototype)
+  }
   return Object.setPrototypeOf(target, traps.get(shape)!)
 }

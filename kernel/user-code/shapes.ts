@@ -70,3 +70,6 @@ export const OBSERVATION = fixed('the observation', [], {
 
 const EVENT_MEMBERS = ['node', 'from', 'to', 'message', 'timer', 'client', 'operation', 'unsynced', 'by', 'groups']
 export const STEP_EVENT = fixed('the event', [...EVENT_MEMBERS, 'bridge', 'oneWay'], { message })
+
+/** Whether the language or Immutable looks for this member on any object, so that a read of it is no slip. */
+export const isRoutineName = (name: string): boolean => /^(@@|__|(toJSON|hashCode|equals|then)$)/.test(name)

@@ -6,6 +6,7 @@ import {
   type Callee,
   type GuardScope,
   inspectUnguarded,
+  isRoutineName,
   runGuarded,
   STEP_EVENT,
   watchValue,
@@ -94,6 +95,7 @@ export function spyOn(event: object, onRead: () => void): never {
 
 /** Libraries probe their arguments for members, so only a read in the user's code is refused. */
 function refuseMember(name: string, hook: Callee): void {
+  if (isRoutineName(name)) return
   inspectUnguarded((scope) => {
     const location = scope.slips?.sites.findReader(hook)
     const hint = suggestName(name, ['type', ...STEP_EVENT.optional!])
