@@ -74,9 +74,12 @@ async function dispatch(argv: readonly string[]): Promise<number> {
   setVerbose(argv.includes('--verbose'), argv.includes('--ascii'))
   logVerbose(() => `faultline ${version}, Node ${process.version}: ${commandLine(maskArguments(argv))}`)
   try {
-    await program((finished) => {
+    const faultline = program((finished) => {
       code = finished
-    }).parseAsync(argv, { from: 'user' })
+    })
+    const isUnknown = /^[^-]/.test(argv[0] ?? '') && !faultline.commands.some((each) => each.name() === argv[0])
+    if (isUnknown) (await import('./guessed-command.js')).refuseGuessedCheck(argv)
+    await faultline.parseAsync(argv, { from: 'user' })
   } catch (error) {
     // Commander has already printed its message or the requested help.
     if (error instanceof CommanderError) code = error.exitCode === 0 ? EXIT.valid : EXIT.badInput

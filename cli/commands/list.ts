@@ -10,6 +10,7 @@ import {
   expandTargets,
   lookUpTarget,
   type Project,
+  protocolUsuallyCalled,
   resolveProject,
   suitesOf,
 } from '../../runner/loading/index.js'
@@ -91,7 +92,7 @@ async function listProject(words: readonly string[], project: Project, flags: Li
 /** Returns the suites that a target names. A planted bug yields its suite. */
 async function suitesNamed(word: string | undefined, flags: ListFlags): Promise<readonly Suite[]> {
   if (word === undefined) return [...(await suitesOf(flags.modelFile!)).values()]
-  if (flags.modelFile === undefined && /^[\w-]+$/.test(word)) {
+  if (flags.modelFile === undefined && /^[\w-]+$/.test(word) && protocolUsuallyCalled(word) === undefined) {
     const names = [...catalogue.map(({ protocol }) => protocol), ...systems].map(({ name }) => name)
     const suggestion = nearestName(word, names)
     if (systems.some(({ name }) => name === suggestion)) throw unknownName('protocol or system', word, names)

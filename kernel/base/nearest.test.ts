@@ -12,6 +12,8 @@ describe('an unknown name', () => {
     ['a leadr', ['causal', 'a leader is elected'], 'did you mean a leader is elected?'],
     ['raf', ['paxos', 'raft-lease', 'raft'], 'did you mean raft?'],
     ['specs/foo', ['specs/lossy-ping-pong', 'specs/paxos'], 'expected specs/lossy-ping-pong, specs/paxos'],
+    ['sink', ['flink', 'idempotent-sink'], 'did you mean idempotent-sink?'],
+    ['lock', ['clock', 'etcd-lock'], 'did you mean clock?'],
     // A suggestion must keep some of a short name.
     ['zz', ['kv', 'set'], 'expected kv, set'],
     ['x', [], 'expected none'],

@@ -25,12 +25,21 @@ const rankByDistance = (got: string, known: readonly string[]) =>
     .map((name) => ({ name, far: typoDistance(got, name) }))
     .sort((a, b) => a.far - b.far || a.name.length - b.name.length)
 
-/** Returns the name that was probably intended: a close misspelling, or else a name that contains the input. */
+/**
+ * Returns the name that was probably intended: one slip away, or else with the input as a whole word, or else a misspelling,
+ * or else containing the input. So `sink` suggests `idempotent-sink`, although `flink` is nearer.
+ */
 export function nearestName(got: string, known: readonly string[]): string | undefined {
   const ranked = rankByDistance(got, known)
   const costMax = Math.min(Math.max(2, Math.floor(got.length / 3)), got.length - 1)
   const isSubstring = (name: string) => got.length >= SUBSTRING_MIN && name.toLowerCase().includes(got.toLowerCase())
-  return (ranked.find(({ far: cost }) => cost <= costMax) ?? ranked.find(({ name }) => isSubstring(name)))?.name
+  const hasWord = (name: string) => isSubstring(name) && name.toLowerCase().split(/[\W_]/).includes(got.toLowerCase())
+  const found =
+    ranked.find(({ far }) => far <= Math.min(1, costMax)) ??
+    ranked.find(({ name }) => hasWord(name)) ??
+    ranked.find(({ far }) => far <= costMax) ??
+    ranked.find(({ name }) => isSubstring(name))
+  return found?.name
 }
 
 /** Returns `did you mean raft?`. If no name is close, lists all names if they are few, and otherwise the nearest. */

@@ -18,7 +18,7 @@ export { modelFiles } from './model-files.js'
 export { rememberSecretsOfModel } from './model-secrets.js'
 export { isModelFile, mayBeTarget, parseModelSpecifier } from './model-specifier.js'
 export { recordProgram } from './program-sources.js'
-export { expandTargets, hasCheckFiles, onlyTarget, type Project } from './project.js'
+export { expandTargets, likelyOwnTargets, onlyTarget, type Project } from './project.js'
 export { brokenFiles, resolveProject } from './project-groups.js'
 export type { CheckFileOutput } from './project-result.js'
 export { shippedSuite } from './shipped.js'
@@ -34,4 +34,5 @@ export {
   type Target,
   type TargetGroup,
 } from './targets.js'
+export { protocolUsuallyCalled } from './usual-names.js'
 export type { WireTarget } from './wire-target.js'

@@ -2,6 +2,7 @@
 import { existsSync, readFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { MODEL_NAMES } from '../platform/package-paths.js'
+import { withCatalogueName } from './usual-names.js'
 
 /** A model file with an optional suite or variant: `counter.ts`, `counter.ts/fixed`. */
 interface ModelSpecifier {
@@ -27,7 +28,7 @@ export function parseModelSpecifier(word: string): ModelSpecifier | undefined {
 export function mayBeTarget(word: string, modelFile: string | undefined): boolean {
   const file = modelFile ?? parseModelSpecifier(word)?.file
   if (file !== undefined) return existsSync(file)
-  return isShippedName(word)
+  return isShippedName(withCatalogueName(word))
 }
 
 /** Whether the word names a built-in protocol or planted bug. Loads no model. */

@@ -71,7 +71,7 @@ function expectCheckFiles(files: string[], where: string, folder?: string): stri
 const HINT_DEPTH = 5
 
 /** For hints only: the search is shallow, and an unreadable folder counts as empty. */
-export async function hasCheckFiles(folder: string): Promise<boolean> {
+async function hasCheckFiles(folder: string): Promise<boolean> {
   const { checkFilesIn } = await import('./check-files.js')
   try {
     return checkFilesIn(folder, HINT_DEPTH).length > 0
@@ -79,6 +79,10 @@ export async function hasCheckFiles(folder: string): Promise<boolean> {
     return false
   }
 }
+
+/** For hints only: the targets that name the suites of the working directory, if it seems to have any. */
+export const likelyOwnTargets = async (): Promise<string[]> =>
+  (await hasCheckFiles('.')) ? ['.'] : likelySuiteFiles('.')
 
 const NON_TEST_SOURCE = /(?<!\.(test|spec|d))\.[cm]?[jt]s$/
 

@@ -37,6 +37,7 @@ import { loadSuites } from './load-model.js'
 import { parseModelSpecifier } from './model-specifier.js'
 import { isSelectedByName, resolveTitle, selectedNames, selectorFor } from './property-selection.js'
 import { loadCatalogue, shippedSuites } from './shipped.js'
+import { withCatalogueName } from './usual-names.js'
 
 /** One protocol in one configuration. */
 export interface Target {
@@ -223,8 +224,8 @@ export async function lookUpTarget(word: string, { modelFile }: TargetOptions) {
   if (inFile && modelFile !== undefined)
     throw new UsageError(`expected the name of a protocol in ${modelFile} (--model-file), got the file ${word}`)
   const file = inFile?.file ?? (modelFile === undefined ? null : resolve(modelFile))
-  const suites = await suitesOf(file, word)
-  const name = inFile === undefined ? word : inFile.name
+  const name = inFile === undefined ? (file === null ? withCatalogueName(word) : word) : inFile.name
+  const suites = await suitesOf(file, name)
   if (name !== undefined) return { suites, found: [findByName(name, suites, file)] }
   const isFirst = (suite: Suite, i: number, all: readonly Suite[]) => all.indexOf(suite) === i
   const own = [...suites.values()].filter(isFirst).map((suite) => [...suites].find(([, each]) => each === suite)![0])

@@ -7,6 +7,7 @@ import { expectApplicableFaults, type FaultBudgets } from '../../loading/fault-b
 import { findByName, type ProtocolReference, protocolIn } from '../../loading/find-protocol.js'
 import { isShippedName, parseModelSpecifier } from '../../loading/model-specifier.js'
 import { chosenConfig, suitesOf } from '../../loading/targets.js'
+import { withCatalogueName } from '../../loading/usual-names.js'
 import { UsageError, unknownName } from '../../platform/errors.js'
 import { expectWritableFolder } from '../../platform/files.js'
 import type { CheckFlags } from '../options.js'
@@ -163,6 +164,8 @@ async function variantOf({ reference, suite, protocol }: ComparedSide, word: str
     if (isNamed) return findSide(file, suites, word)
     known.push(...keys)
   }
+  const shipped = withCatalogueName(word)
+  if (shipped !== word) return findSide(null, await suitesOf(null, shipped), shipped)
   const names = [...new Set([...variants, ...known])]
   throw unknownName('variant or protocol', word, names, { listedBy: 'faultline list' })
 }

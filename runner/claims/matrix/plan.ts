@@ -1,6 +1,7 @@
 /** Selects the systems of the matrix. */
 import { type MatrixSystem, matrixSystems } from '../../../properties/claims/matrix/index.js'
-import { unknownName } from '../../platform/errors.js'
+import { protocolUsuallyCalled } from '../../loading/usual-names.js'
+import { UsageError, unknownName } from '../../platform/errors.js'
 import type { ClaimsFlags } from '../options.js'
 import { expectPageFile } from '../plan.js'
 
@@ -18,7 +19,14 @@ export function systemsPlan(name: string | undefined, { html }: Pick<ClaimsFlags
   const named = matrixSystems.find((system) =>
     [...namesOf(system), normalised(system.title)].includes(normalised(name)),
   )
-  if (named === undefined)
+  if (named !== undefined) return [named]
+  const protocol = protocolUsuallyCalled(name)
+  if (protocol === undefined)
     throw unknownName('system', name, matrixSystems.flatMap(namesOf), { listedBy: 'faultline systems' })
-  return [named]
+  const family = matrixSystems.find((system) =>
+    namesOf(system).some((each) => protocolUsuallyCalled(each) === protocol),
+  )
+  if (family === undefined)
+    throw new UsageError(`no system '${name}', but there is a model of it: faultline check ${protocol}`)
+  return [family]
 }
