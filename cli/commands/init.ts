@@ -50,7 +50,7 @@ function nextSteps(folder: string, names: readonly string[], starter: ProjectTem
   const done = `${mark('valid')} ${folder}: ${[...new Set(names.map((name) => name.replace(/\/.*/, '/')))].join(', ')}\n`
   if (flags.quiet) return done
   const path = isAbsolute(folder) ? folder : relative('.', folder)
-  const check = `npx faultline check ${starter.checkArguments}`
+  const check = `npx faultline check ${starter.checkTarget}${starter.expectsViolations ? ' --expected' : ''}`
   const isNewProject = names.includes('package.json')
   const test = isNewProject ? 'npm test' : 'npx vitest run'
   return [

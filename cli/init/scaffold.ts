@@ -23,8 +23,10 @@ export interface ProjectTemplate {
   readonly nextStep: string
   /** The same in an existing project, which gets no README. Default: `nextStep`. */
   readonly nextStepInProject?: string
-  /** What follows `faultline check`. */
-  readonly checkArguments: string
+  /** The file with its suite. */
+  readonly checkTarget: string
+  /** Set if its suite expects violations, so that it passes only with `--expected`. */
+  readonly expectsViolations?: true
   /** A description of what `npm test` runs. */
   readonly testSummary: string
   /** The packages that it needs besides Faultline. */
@@ -50,7 +52,7 @@ export const PROJECT_TEMPLATES: Readonly<Record<'protocol' | 'async' | 'postgres
   protocol: {
     files: () => readTemplateFiles(TEMPLATE),
     nextStep: plantBugHint('model.ts'),
-    checkArguments: 'model.ts',
+    checkTarget: 'model.ts',
     testSummary: 'every property is a test, and so is a planted bug',
     dependencies: ['immutable'],
     devDependencies: ['fast-check', 'typescript', 'vitest'],
@@ -58,7 +60,7 @@ export const PROJECT_TEMPLATES: Readonly<Record<'protocol' | 'async' | 'postgres
   async: {
     files: () => readTemplateFiles(new URL('async/', TEMPLATE)),
     nextStep: plantBugHint('booking.ts'),
-    checkArguments: 'booking.check.ts',
+    checkTarget: 'booking.check.ts',
     testSummary: 'every property is a test',
     dependencies: [],
     devDependencies: ['@types/node', 'typescript', 'vitest'],
@@ -68,7 +70,7 @@ export const PROJECT_TEMPLATES: Readonly<Record<'protocol' | 'async' | 'postgres
     sources: () => readSourceFiles(new URL('postgres/', TEMPLATE)),
     nextStep: plantBugHint('shop.ts'),
     nextStepInProject: 'Then name your own code and migrations in shop.check.ts, in place of shop.ts and schema.sql.',
-    checkArguments: 'shop.check.ts',
+    checkTarget: 'shop.check.ts',
     testSummary: 'every property is a test',
     dependencies: ['pg'],
     devDependencies: ['@types/node', '@types/pg', 'typescript', 'vitest'],
@@ -91,8 +93,9 @@ export function scaffold(folder: string, starter: ProjectTemplate): Map<string, 
 function packageJson(name: string, starter: ProjectTemplate, manifest: Manifest, faultline: string): object {
   const versions = { ...manifest.dependencies, ...manifest.devDependencies }
   const withVersions = (names: readonly string[]) => Object.fromEntries(names.map((each) => [each, versions[each]]))
-  // Some slips make a property pass, and only the type checker finds them.
-  const check = `tsc && faultline check ${starter.checkArguments}`
+  // Some slips make a property pass, and only the type checker finds them. Without `--expected`, a planted
+  // bug that is no longer caught would not fail the check.
+  const check = `tsc && faultline check ${starter.checkTarget} --expected`
   return {
     name,
     version: '0.0.0',

@@ -7,7 +7,16 @@ import { contract } from '../contract.js'
 import { expectRefused, faultline, filesIn, folder, quickly } from '../run.js'
 
 const REPOSITORY = fileURLToPath(new URL('../../..', import.meta.url))
-const FILES = ['.gitignore', '.npmrc', 'README.md', 'model.test.ts', 'model.ts', 'package.json', 'tsconfig.json']
+const FILES = [
+  '.gitignore',
+  '.npmrc',
+  'README.md',
+  'model.check.ts',
+  'model.test.ts',
+  'model.ts',
+  'package.json',
+  'tsconfig.json',
+]
 
 test('creates all files in a new folder, and prints shell-quoted next steps', async () => {
   const cwd = folder()
@@ -58,8 +67,8 @@ test('--async creates the async starter, and names its files in the next steps',
   const own = ['booking.check.ts', 'booking.test.ts', 'booking.ts', 'roles.ts']
   expect(Object.keys(files)).toEqual([...FILES.filter((name) => !name.startsWith('model.')), ...own].sort())
   expect(JSON.parse(files['package.json']!).scripts).toMatchObject({
-    check: 'tsc && faultline check booking.check.ts --quick',
-    'check:ci': 'tsc && faultline check booking.check.ts',
+    check: 'tsc && faultline check booking.check.ts --expected --quick',
+    'check:ci': 'tsc && faultline check booking.check.ts --expected',
   })
   expect(stdout).toContain('  npx faultline check booking.check.ts ')
   expect(stdout).toContain('which line of booking.ts to change')
@@ -115,8 +124,9 @@ test.skipIf(process.getuid?.() === 0)('rejects a folder without write permission
   await expectRefused('init locked', /expected a folder to write to, got locked: .*permission denied/, { cwd })
 })
 
-test('check . in a new project names the command that checks its model', async () => {
+test('check . in a project without a check file names the command that checks its model', async () => {
   const cwd = folder()
   await faultline('init .', { cwd })
+  rmSync(join(cwd, 'model.check.ts'))
   await expectRefused('check .', /one by one: npx faultline check model\.ts\)/, { cwd })
 })
