@@ -38,7 +38,7 @@ export const convergenceChecker =
       name,
       operations: CONVERGENCE_OPERATIONS,
       isKeyed: true,
-      phrases: { ...phrases, ...phantomPhrases, duplicated: duplicatedPhrase },
+      phrases: { ...phrases, ...phantomPhrases, duplicated: duplicatedAtReplicas },
       prepare: (all, history) => {
         const quiescence = findFinalReadRules(all, history)
         return (operations) => {
@@ -59,9 +59,23 @@ const isReadOnlyAsNil = ({ reads, updates }: FinalValues): boolean =>
   reads.every(({ operation }) => operation.output === null) &&
   updates.some((update) => update.f === 'add' && isCertain(update))
 
+/** Lists each value once. A finding counts it once for each replica, and keeps only its first examples. */
+export const distinctValuesReason =
+  (noun: string, predicate: string): FindingPhrases[string]['reason'] =>
+  (finding) => {
+    const examples = [...new Map(finding.examples.map((each) => [JSON.stringify(each.value), each])).values()]
+    const lead = finding.count > finding.examples.length ? 'at least ' : ''
+    return lead + listingReason(noun, predicate, 'was')({ ...finding, count: examples.length, examples })
+  }
+
+const duplicatedAtReplicas: FindingPhrases[string] = {
+  sentence: duplicatedPhrase.sentence,
+  reason: /* @__PURE__ */ distinctValuesReason('element', 'found twice by one read'),
+}
+
 const phantomPhrases: FindingPhrases = {
   unexpected: {
-    reason: listingReason('value', 'in a final read but never written', 'was'),
+    reason: /* @__PURE__ */ distinctValuesReason('value', 'in a final read but never written'),
     sentence: ({ value, operations: [read, failed] }, format) => {
       const found = `${format.operation(read!)} found ${exampleText(value)}`
       return failed ? `${found}, but ${format.operation(failed)} did not happen` : `${found}, which was never written`

@@ -9,13 +9,13 @@
  * - `unexpected`: a replica holds a value that was never written.
  */
 import type { Operation, Value } from '../history/index.js'
-import { type FindingPhrases, type Findings, listingReason, mentionsOf, type ObjectResult } from '../tally/index.js'
-import { convergenceChecker } from './checker.js'
+import { type FindingPhrases, type Findings, mentionsOf, type ObjectResult } from '../tally/index.js'
+import { convergenceChecker, distinctValuesReason } from './checker.js'
 import { exampleText, type FinalValues, isCertain, mayHaveHappened } from './final-reads.js'
 
 const phrases: FindingPhrases = {
   lost: {
-    reason: listingReason('acknowledged update', 'lost', 'was'),
+    reason: /* @__PURE__ */ distinctValuesReason('acknowledged update', 'lost'),
     sentence: ({ value, operations: [update, read, kept], detail }, format) => {
       const lostText = `${format.operation(update!)} was acknowledged, but in the end ${detail!.replica}`
       if (detail!.held === undefined)

@@ -9,22 +9,13 @@
  * received the add yet, should be recorded as failed or omitted.
  */
 import type { Operation } from '../history/index.js'
-import { type FindingPhrases, type Findings, listingReason, mentionsOf, type ObjectResult } from '../tally/index.js'
-import { convergenceChecker } from './checker.js'
+import { type FindingPhrases, type Findings, mentionsOf, type ObjectResult } from '../tally/index.js'
+import { convergenceChecker, distinctValuesReason } from './checker.js'
 import { exampleText, type FinalValues, isCertain, mayHaveHappened } from './final-reads.js'
-
-const listElements = /* @__PURE__ */ listingReason('removed element', 'resurrected', 'was')
-
-/** A finding counts an element once for each replica that holds it, and keeps only its first examples. */
-const reason: typeof listElements = (finding) => {
-  const examples = [...new Map(finding.examples.map((each) => [JSON.stringify(each.value), each])).values()]
-  const lead = finding.count > finding.examples.length ? 'at least ' : ''
-  return lead + listElements({ ...finding, count: examples.length, examples })
-}
 
 const phrases: FindingPhrases = {
   resurrected: {
-    reason,
+    reason: /* @__PURE__ */ distinctValuesReason('removed element', 'resurrected'),
     sentence: ({ value, operations: [add, remove, read], detail }, format) =>
       `${format.operation(add!)} ended before ${format.operation(remove!)} began${format.start(remove!)}, but in the end ${detail!.replica} held ${exampleText(value)} (${format.operation(read!)})`,
   },

@@ -24,8 +24,8 @@ export class ExhaustProgress extends ProgressLine {
         ? [`depth ${report.statesPerDepth.length}`, `frontier ${withCommas(report.distinct - judged)}`]
         : [`${withCommas(report.diagrams.contexts)} contexts`, `${withCommas(report.diagrams.vertices)} vertices`]),
       `${Math.round(process.memoryUsage.rss() / 2 ** 20)} MB`,
-      `${((now - this.#begin) / 1000).toFixed(0)} s`,
       `memo ${(memoHitRate(report) * 100).toFixed(1)}%`,
+      `${((now - this.#begin) / 1000).toFixed(0)} s`,
     ])
   }
 }

@@ -53,14 +53,18 @@ export function nextSteps(
       command: scopeCommand(scope, outcome, context.faults),
     })),
   )
+  const effort = first(effortStep)
+  // A quick check has left out work that was asked for, which matters more than any wider scope.
+  const isQuick = configs.some(({ hasEndedQuickly }) => hasEndedQuickly)
   return [
     ...violationStep(undrawn, context),
+    ...(isQuick ? effort : []),
     ...wider.slice(0, 1),
     ...first(proofStep),
     ...first(livenessStep),
     ...(configs.length > 1 ? first(wholeBudgetStep) : []),
     ...wider.slice(1),
-    ...first(effortStep),
+    ...(isQuick ? [] : effort),
     ...repetitions,
   ]
 }

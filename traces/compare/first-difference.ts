@@ -15,6 +15,7 @@ import {
   type ScheduledEvent,
   System,
 } from '../../kernel/index.js'
+import { keptDeliveries } from '../../kernel/internal.js'
 import { sendsNewMessage } from '../../kernel/system/index.js'
 import { recordStart, StepRecorder } from '../record.js'
 import { replayTrace, systemOf, systemOptionsOf } from '../replay.js'
@@ -28,7 +29,7 @@ export type FirstDifference =
   /** Both versions of the step have only the changes of the fields that differ. */
   | { readonly type: 'effects'; readonly step: number; readonly base: TraceStep; readonly changed: TraceStep }
   /** The same for a step that could follow `step`, the last one. If the changed model cannot take it, it has no effects there. */
-  | { readonly type: 'next'; readonly step: number; readonly base: TraceStep; readonly changed: TraceStep }
+  | ({ readonly type: 'next'; readonly step: number } & NextStepSides)
 
 type Fields = { readonly [name: string]: Json }
 
@@ -156,6 +157,11 @@ interface StepSides {
   readonly changed: TraceStep
 }
 
+interface NextStepSides extends StepSides {
+  /** Whether the changed model lacks the event, as opposed to handling it differently. */
+  readonly isMissing: boolean
+}
+
 /** A network that repeats puts a copy of a delivered message back in flight. No handler sent that. */
 const ownSends = ({ event, sent }: TraceStep): readonly SentMessage[] =>
   event.type === 'deliver' ? sent.filter(({ copyOf }) => copyOf === undefined) : sent
@@ -205,8 +211,11 @@ function endsWithEffect({ system, states, reactions }: Run): boolean {
 }
 
 /** Finds a next step of the base that no next step of the changed model matches. */
-function findNextDifference(changed: Run, base: Run, messages: MessageTranslation): StepSides | undefined {
+function findNextDifference(changed: Run, base: Run, messages: MessageTranslation): NextStepSides | undefined {
   const own = nextSteps(changed)
+  const kept = [...keptDeliveries(changed.system, changed.last)].map((event) =>
+    keyOf(messages.translate(describe(changed.system, changed.last, { event, alternative: 0 }, false))),
+  )
   for (const theirs of nextSteps(base)) {
     const alike = own.filter(({ step }) => keyOf(messages.translate(step.event)) === keyOf(theirs.step.event))
     // The changed model's network may hide a step that does nothing, which the base's here does not.
@@ -215,7 +224,8 @@ function findNextDifference(changed: Run, base: Run, messages: MessageTranslatio
     const contrasts = candidates.map(({ step, run }) =>
       contrastSteps({ base: theirs.step, changed: step }, differingFields(run, theirs.run), messages),
     )
-    if (!contrasts.includes(undefined)) return contrasts[0]
+    if (contrasts.includes(undefined)) continue
+    return { ...contrasts[0]!, isMissing: alike.length === 0 && !kept.includes(keyOf(theirs.step.event)) }
   }
   return undefined
 }

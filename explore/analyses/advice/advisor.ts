@@ -46,7 +46,8 @@ function tryRemedies(rechecker: Rechecker, property: AnyProperty, trace: Trace):
   const rejected: RejectedRemedy[] = []
   for (const remedy of listRemedies(property, config).sort((a, b) => rank(a) - rank(b))) {
     const result = rechecker.recheck(property, trace, remedy)
-    if ('bound' in result) return { status: 'fix', text: formatFix(suite, config, result), remedy: result, rejected }
+    if ('bound' in result)
+      return { status: 'fix', text: formatFix(suite, config, result, trace.steps.length), remedy: result, rejected }
     rejected.push(result)
   }
   const tried = formatRejections(suite, config, rejected)

@@ -53,7 +53,7 @@ export interface RejectedRemedy extends RemedyRejection {
 export interface RemedyAdvice {
   /** `fix`: a remedy passed. `none`: no declared remedy helps. `unknown`: some remedy could not be rechecked. */
   readonly status: 'fix' | 'none' | 'unknown'
-  /** The CHANGE line. */
+  /** The line `Fix` of a report. */
   readonly text: string
   readonly remedy?: VerifiedRemedy
   /** Remedies that were tried and did not pass, in the order of trial. */

@@ -1,4 +1,4 @@
-/** Formats advice as the CHANGE line of a counterexample. */
+/** Formats advice as the line `Fix` of a counterexample. */
 import { isRecord } from '../../../kernel/base/index.js'
 import { formatSettings, type Json, toJson } from '../../../kernel/index.js'
 import type { Suite } from '../../../properties/index.js'
@@ -11,6 +11,7 @@ export function formatFix(
   suite: Suite,
   failing: object,
   { patch, config, bound, breaks, mayBreak }: VerifiedRemedy,
+  violationSteps: number,
 ): string {
   const changes = listChanges(suite, failing, patch).map(({ to, from }) =>
     from === undefined ? to : `${to} (now ${from})`,
@@ -19,7 +20,7 @@ export function formatFix(
   const list = (lead: string, names: readonly string[]): string =>
     names.length === 0 ? '' : ` ${lead} ${names.map((name) => `'${findTitle(suite.properties, name)}'`).join(', ')}.`
   const cost = list('This gives up', breaks) + list('The suite expects it to break', mayBreak)
-  return `Set ${changes.join(', ')}${named}. Rechecked with the same clients and faults: ${formatBound(bound)}.${cost}`
+  return `Set ${changes.join(', ')}${named}. Rechecked in the same scenario: ${formatBound(bound, violationSteps)}.${cost}`
 }
 
 export function formatRejections(suite: Suite, failing: object, rejected: readonly RejectedRemedy[]): string[] {
@@ -29,13 +30,20 @@ export function formatRejections(suite: Suite, failing: object, rejected: readon
   })
 }
 
-function formatBound({ complete, states, steps, sampled, counterexampleSteps, upTo }: RecheckBound): string {
+function formatBound(
+  { complete, states, steps, sampled, counterexampleSteps, upTo }: RecheckBound,
+  violationSteps: number,
+): string {
   const control = sampled?.unpatchedFailsAt === undefined ? '' : ` (run ${sampled.unpatchedFailsAt} failed before)`
   const parts = [
     ...(sampled === undefined
       ? []
       : [`in ${count(sampled.runs, 'run')} of up to ${count(sampled.depth, 'step')}${control}`]),
-    complete ? `in any reachable state (${count(states, 'state')})` : `in any state within ${count(steps, 'step')}`,
+    ...(complete ? [`in any reachable state (${count(states, 'state')})`] : []),
+    // A search that ends before the length of the counterexample may pass without the remedy too.
+    ...(complete || (sampled !== undefined && steps < violationSteps)
+      ? []
+      : [`in any state within ${count(steps, 'step')}`]),
     ...(counterexampleSteps === undefined
       ? []
       : [`within ${count(counterexampleSteps, 'step')} in the setting of this counterexample`]),

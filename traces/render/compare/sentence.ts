@@ -53,7 +53,14 @@ export function differenceSentence(trace: Trace, difference: FirstDifference, na
     : differsIn('sent') && changesOf('variant').length > 0
   const change = addsChange ? `, and ${changeVerb(changesOf('variant'), changesOf('base'), false)}` : ''
   const occasion = isNext ? `In the last state, ${describeTrigger(difference.base)}, ` : ''
-  return `${occasion}${names.base} ${base}; ${names.variant} ${variant}${change}`
+  const own = isNext && difference.isMissing ? describeMissing(difference.base) : variant + change
+  return `${occasion}${names.base} ${base}; ${names.variant} ${own}`
+}
+
+/** Says why a model cannot take a step. Its handler for that step may be unchanged. */
+function describeMissing({ event }: TraceStep): string {
+  if (event.type === 'timeout') return 'has not set that timer'
+  return event.type === 'deliver' ? 'has not sent that message' : 'cannot take that step'
 }
 
 /** `when [decision] of participant2 fires, the base …, and the variant …`. Expects the same initial states. */
