@@ -15,15 +15,17 @@ export interface Note {
   readonly step?: number
 }
 
+export const IGNORED_TITLE = 'Delivery changes nothing'
+
 const TITLES: Readonly<Record<string, string>> = {
   BUG: 'Planted bug',
   // The suite gives this reason for the whole configuration. A particular run may fail for another.
   EXPECTED: 'Expected of this configuration',
   NEW: 'Not expected',
   DIFFERS: 'First difference',
-  IGNORED: 'Delivery changes nothing',
+  IGNORED: IGNORED_TITLE,
   CRASH: 'Hint',
-  CHANGE: 'Change',
+  CHANGE: 'Fix',
   SETTINGS: 'Settings',
   NOTE: 'Note',
 }

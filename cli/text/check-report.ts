@@ -90,7 +90,8 @@ export class CheckReport {
             ...extentLines(targetExtent(outcome, context, style, !flags.quiet && !isDrawn), style),
             ...(flags.quiet ? [] : targetDetailLines(outcome, context, style)),
           ]
-      return heading + linesText([...targetLines(outcome, style), ...afterGap([...change, ...scope])])
+      const drawn = this.counterexamples.drawnProperties().get(target)
+      return heading + linesText([...targetLines(outcome, style, drawn), ...afterGap([...change, ...scope])])
     })
   }
 

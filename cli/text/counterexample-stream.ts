@@ -50,7 +50,8 @@ export class CounterexampleStream {
     if (this.options.isQuiet) return ''
     const { target } = violations
     const runs = this.#runsToDraw(violations)
-    const printer = this.#printers.get(target) ?? new CounterexamplePrinter(this.options.style, this.#hints)
+    const printerOptions = { hasTable: !this.options.listed.has(target), hints: this.#hints }
+    const printer = this.#printers.get(target) ?? new CounterexamplePrinter(this.options.style, printerOptions)
     this.#printers.set(target, printer)
     const hadDrawn = printer.hasDrawn
     if (this.#isDrawnElsewhere(violations)) return ''

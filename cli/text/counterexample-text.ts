@@ -106,6 +106,13 @@ export const counterexamplesText = (
   style: Style,
 ): string => new CounterexamplePrinter(style).next(runs, found, files)
 
+interface PrinterOptions {
+  /** Whether a row for each violated property follows, so that only the drawn one needs naming here. */
+  readonly hasTable?: boolean
+  /** The printers of one report share these, so that it names a command once. */
+  readonly hints?: { hasNamedExplain: boolean }
+}
+
 /** Prints the counterexamples of one target as they are found, each once. */
 export class CounterexamplePrinter {
   /** The property whose run was drawn. */
@@ -113,12 +120,16 @@ export class CounterexamplePrinter {
   /** That run, until its advice has been printed. */
   #unadvised: Trace | undefined
   readonly #printed = new Set<string>()
+  readonly #hasTable: boolean
+  readonly #hints: { hasNamedExplain: boolean }
 
-  /** The printers of one report share `hints`, so that it names a command once. */
   constructor(
     readonly style: Style,
-    readonly hints = { hasNamedExplain: false },
-  ) {}
+    { hasTable = false, hints = { hasNamedExplain: false } }: PrinterOptions = {},
+  ) {
+    this.#hasTable = hasTable && !isVerbose()
+    this.#hints = hints
+  }
 
   get drawn(): string | undefined {
     return this.#drawn
@@ -158,8 +169,14 @@ export class CounterexamplePrinter {
     const rest = runs.filter((run) => run !== first).map((run) => ({ ...run, names: unprinted(run) }))
     const isKnown = ({ names }: SharedRun) => names.every((name) => isRefutedWithoutBug(found.target, name))
     const others = rest.filter((run) => !isKnown(run))
-    const known = isFinal ? rest.filter(isKnown).flatMap(({ names }) => names) : []
-    const also = unprinted(first).filter((name) => name !== this.#drawn)
+    const known = isFinal && !this.#hasTable ? rest.filter(isKnown).flatMap(({ names }) => names) : []
+    const also = this.#hasTable ? [] : unprinted(first).filter((name) => name !== this.#drawn)
+    // A failure that turns up while a long check goes on should not wait for the table.
+    const isNews = ({ names }: SharedRun): boolean =>
+      !isFinal &&
+      this.#printed.has(this.#drawn!) &&
+      found.properties.some(({ name, expected }) => names.includes(name) && expected === 'holds')
+    const listed = this.#hasTable ? others.filter(isNews) : others
     const replay = this.#printed.has(this.#drawn!) ? undefined : replayHint([this.#drawn!], files)
     for (const { names } of [first, ...others]) for (const name of names) this.#printed.add(name)
     return [
@@ -169,15 +186,17 @@ export class CounterexamplePrinter {
         : [`This run also ${first.trace.verdict === 'unknown' ? 'stalls' : 'violates'}: ${titles(also)}.\n`]),
       ...(replay === undefined ? [] : [`again: ${replay}\n`]),
       ...(replay === undefined ? [] : this.#explainLine(first.trace, found, files)),
-      ...others.map((run) => otherRunLine(run, titles(run.names), files)),
+      ...listed.map((run) => otherRunLine(run, titles(run.names), files)),
       ...(known.length === 0 ? [] : [`Expected without the bug, too: violations of ${titles(known)}.\n`]),
     ].join('')
   }
 
-  #explainLine(trace: Trace, { code }: TargetFindings, files: Files): string[] {
-    const hasLines = isFiniteViolation(trace) && code?.get(this.#drawn!)?.steps.some((step) => step !== null)
-    if (!hasLines || this.hints.hasNamedExplain) return []
-    this.hints.hasNamedExplain = true
+  #explainLine(trace: Trace, found: TargetFindings, files: Files): string[] {
+    // An expected violation comes from the design, so no line is wrong.
+    if (counterexampleNotes(found, trace).some(({ label }) => label === 'EXPECTED')) return []
+    const hasLines = isFiniteViolation(trace) && found.code?.get(this.#drawn!)?.steps.some((step) => step !== null)
+    if (!hasLines || this.#hints.hasNamedExplain) return []
+    this.#hints.hasNamedExplain = true
     return [`lines to look at: ${faultlineCommand('explain', files!.get(this.#drawn!)!)}\n`]
   }
 }

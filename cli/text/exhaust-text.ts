@@ -42,12 +42,13 @@ import type { Trace } from '../../traces/index.js'
 import { count, withCommas } from '../../traces/render/index.js'
 import { changeLines } from './change-text.js'
 import { expectedText, thrownText } from './check-text.js'
-import { counterexamplesText, runsToDraw } from './counterexample-text.js'
+import { CounterexamplePrinter, runsToDraw } from './counterexample-text.js'
 import { boundsFirst, type LabelledLine, neverText, wrappedLine } from './coverage-text.js'
 import { missingViolationText } from './expectations.js'
 import { type Extent, extentLines } from './extent-text.js'
 import { neverRanLine } from './never-ran-text.js'
 import { resumeStep, stepsThatCheck } from './next-commands.js'
+import { saidAbove } from './said-above.js'
 import { scopeSentence } from './scope-sentence.js'
 import { sampledProgress } from './scope-text.js'
 import { scriptRuns, scriptsText } from './script-text.js'
@@ -69,9 +70,11 @@ export function exhaustText(
   const { target, properties } = outcome
   const head = targetHeading(target, style)
   const isProved = (each: Property): boolean => isProvedBySearch(outcome, each)
-  const rows = verdictLines({ target, properties, isProved, describe: (each) => findingText(each, outcome) }, style)
-  const derivation = isVerbose() ? undefined : derivationText(outcome)
   const shown = flags.quiet ? [] : runsToDraw(outcome)
+  const { reason, explained } = saidAbove(outcome, shown[0]?.names[0])
+  const describe = (each: Property): string => findingText(each, outcome, reason)
+  const rows = verdictLines({ target, properties, isProved, describe, explained }, style)
+  const derivation = isVerbose() ? undefined : derivationText(outcome)
   const space = isVerbose() ? stateSpaceLines(outcome, context, style) : briefLines(outcome, context, style)
   const lines = [
     derivation === undefined ? head : `${head} ${style.colors.dim(`(${derivation})`)}`,
@@ -84,7 +87,7 @@ export function exhaustText(
     style,
   )
   return [
-    shown.length === 0 ? '' : counterexamplesText(shown, outcome, context.files, style),
+    shown.length === 0 ? '' : new CounterexamplePrinter(style, { hasTable: true }).next(shown, outcome, context.files),
     flags.quiet ? '' : scriptsText(scriptRuns(outcome, hasOnlyScripts(target)), style),
     `${lines.join('\n')}\n`,
     [...changeLines([outcome], style), ...scope].map((line) => `${line}\n`).join(''),
@@ -143,10 +146,10 @@ const proofOfChange = (target: Target, config: string | undefined): NextStep[] =
 export const exhaustVerdictText = (property: Property, outcome: ExhaustOutcome): string =>
   findingText(property, outcome) + missingViolationText(property, outcome)
 
-function findingText(property: Property, outcome: ExhaustOutcome): string {
+function findingText(property: Property, outcome: ExhaustOutcome, givenReason?: string): string {
   const { kind, verdict, reason, length } = property
   if (verdict === 'unknown') return `unknown: ${reason}`
-  if (verdict === 'invalid') return violatedText(property, outcome) + expectedText(property, outcome)
+  if (verdict === 'invalid') return violatedText(property, outcome) + expectedText(property, outcome, givenReason)
   if (isLiveness({ kind })) return livenessPassText(property)
   if (isScript({ kind })) return `followed in ${count(length!, 'step')}`
   if (isReachability({ kind }) && outcome.report?.order === 'symbolic') return 'reached'

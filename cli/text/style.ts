@@ -19,8 +19,7 @@ export interface Style {
   readonly render: RenderOptions
 }
 
-export const summaryOption = (): RenderOptions['summary'] =>
-  isVerbose() ? undefined : { hint: '--verbose shows more' }
+export const summaryOption = (): RenderOptions['summary'] => (isVerbose() ? undefined : { hint: 'see --verbose' })
 
 const WIDTH_MIN = 80
 const WIDTH_MAX = 160

@@ -19,10 +19,14 @@ export interface VerdictSource<Property extends PropertyVerdict> {
   isCutShort?(property: Property): boolean
   /** The verdict with its details. A pass shows them only with `--verbose`. */
   describe(property: Property): string
+  /** The expected violations whose run and reason the report has just shown. */
+  readonly explained?: readonly string[]
 }
 
 /** Minimum number of properties that share one line. */
 const FOLDED_MIN = 5
+/** The same for violations, whose line still names each of them. */
+const FOLDED_VIOLATIONS_MIN = 3
 const PASS_WORDS = ['proved', 'passed', 'reached', 'followed'] as const
 
 export const targetHeading = (target: Target, { colors, dot }: Style): string =>
@@ -44,7 +48,7 @@ export function verdictLines<Property extends PropertyVerdict>(
   source: VerdictSource<Property>,
   style: Style,
 ): string[] {
-  const { target, properties, isCutShort = () => false } = source
+  const { target, properties, isCutShort = () => false, explained = [] } = source
   const wordOf = (each: Property): string =>
     isScript(each) ? 'followed' : isReachability(each) ? 'reached' : source.isProved(each) ? 'proved' : 'passed'
   const folded = (alike: Property[], min = FOLDED_MIN): Property[] => (isVerbose() || alike.length < min ? [] : alike)
@@ -60,7 +64,15 @@ export function verdictLines<Property extends PropertyVerdict>(
     : [...new Set(unknown.map(({ reason }) => reason))].map((reason) =>
         folded(unknown.filter((each) => each.reason === reason)),
       )
-  const listed = properties.filter((each) => ![passed, cut, ...unknownGroups].some((group) => group.includes(each)))
+  const isExplained = (each: Property): boolean =>
+    explained.includes(each.name) &&
+    outcomeIn(target, each) === 'expected-violation' &&
+    each.inherited === undefined &&
+    each.reason === undefined
+  const known = folded(properties.filter(isExplained), FOLDED_VIOLATIONS_MIN)
+  const listed = properties.filter(
+    (each) => ![passed, cut, known, ...unknownGroups].some((group) => group.includes(each)),
+  )
   const widths = propertyColumns(listed)
   const isViolatedLemma = (each: Property): boolean =>
     each.lemma === true && outcomeIn(target, each) === 'unexpected-violation'
@@ -76,6 +88,8 @@ export function verdictLines<Property extends PropertyVerdict>(
   const byUrgency = (a: Property, b: Property): number =>
     ROW_ORDER[outcomeIn(target, a)] - ROW_ORDER[outcomeIn(target, b)] ||
     Number(isViolatedLemma(a)) - Number(isViolatedLemma(b))
+  listed.sort(byUrgency)
+  const isFailure = (each: Property): boolean => ROW_ORDER[outcomeIn(target, each)] < ROW_ORDER['expected-violation']
   const counts = PASS_WORDS.map((word) => [passed.filter((each) => wordOf(each) === word).length, word] as const)
   const passes = counts.flatMap(([number, word]) => (number === 0 ? [] : `${number} ${word}`))
   // The title of a refinement states this limit, which folding must not lose.
@@ -84,11 +98,20 @@ export function verdictLines<Property extends PropertyVerdict>(
   )
   const limit = hasRefinement ? '; refines covers safety only' : ''
   return [
-    ...listed.sort(byUrgency).map(rowOf),
+    ...listed.filter(isFailure).map(rowOf),
+    ...knownLines(known, style),
+    ...listed.filter((each) => !isFailure(each)).map(rowOf),
     ...unknownGroups.flatMap((group) => unknownLine(group, style)),
     ...(cut.length === 0 ? [] : [`${style.neutralMark} ${cut.length} cut short (--verbose lists them)`]),
     ...(passed.length === 0 ? [] : [`${style.mark('valid')} ${passes.join(', ')} (--verbose lists them)${limit}`]),
   ].map((line) => `  ${line}`)
+}
+
+function knownLines(known: readonly PropertyVerdict[], style: Style): string[] {
+  if (known.length === 0) return []
+  const text = `${known.length} violated, as expected: ${known.map(propertyTitle).join(', ')}`
+  const lines = wrapWords(text, style.render.width - 4)
+  return lines.map((line, i) => `${i === 0 ? style.mark('invalid') : ' '} ${line}`)
 }
 
 function unknownLine(group: readonly PropertyVerdict[], style: Style): string[] {

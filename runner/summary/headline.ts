@@ -199,7 +199,7 @@ export function expectedFlagNotes({ basis, status, asExpected, targets }: RunSum
     asExpected === true &&
     targets.every(({ violated, isCounted }) => !isCounted || violated.length === 0)
   )
-    return ['None of these violations is unexpected. To fail only on unexpected ones, add --expected.']
+    return ['No violation is unexpected. To fail only on unexpected ones, add --expected.']
   const isMissed = (each: TargetSummary): boolean =>
     each.asExpected !== true && !each.isCutByBail && (each.status === 'passed' || !each.isCounted)
   const missed = targets.filter(isMissed).map(({ label }) => label)

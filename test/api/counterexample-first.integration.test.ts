@@ -69,7 +69,7 @@ test('the steps are printed before their remedy is rechecked, and the advice the
   expect(textBeforeRecheck).toMatch(/VIOLATED.*count 2→3.*Found:/s)
   const [outcome] = outcomes
   const trace = outcome!.counterexamples.get('in range')!
-  expect(text).toContain('Change: Set failsAt=-1')
+  expect(text).toContain('Fix: Set failsAt=-1')
   expect(text).toBe(
     renderTrace(trace, style.render, counterexampleNotes(outcome!, trace, outcome!.advice!.get('in range'))),
   )

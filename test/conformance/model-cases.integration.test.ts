@@ -7,6 +7,7 @@ const SUBJECTS = [
   'contracts',
   'deep',
   'evidence',
+  'first-hour',
   'liveness',
   'models',
   'ordinary',

@@ -35,7 +35,7 @@ export function expectSameMessages(trace: Trace): void {
 
   // The terminal identifies a message by its receiver and the step that sent it.
   const text = renderTrace(trace, { width: 2_000, ascii: false, color: false })
-  const undelivered = /^ {2}Not delivered: (.*)/m.exec(text)?.[1]?.split('; ') ?? []
+  const undelivered = /^ {2}(?:Not delivered|Delivery changes nothing): (.*)/m.exec(text)?.[1]?.split('; ') ?? []
   expect(undelivered.length > 0, 'in flight in text').toBe(inFlight.length > 0)
   for (const { to, sentAt } of messages.filter(({ end }) => end === undefined).slice(0, LISTED_MIN)) {
     const when = sentAt === 0 ? '(from the start)' : `(step ${sentAt})`

@@ -98,7 +98,7 @@ describe('the picture of a counterexample', () => {
     const described = texts(elements)
     expect(described[0]).toBe('✗ A participant commits too early')
     expect(described[1]).toMatch(/ is violated · /)
-    const order = ['WHY', 'CHANGE', 'Wait for all votes', 'coordinator', 'NEEDS']
+    const order = ['WHY', 'FIX', 'Wait for all votes', 'coordinator', 'NEEDS']
     expect(order.map((text) => described.indexOf(text))).toEqual(
       order.map((text) => described.indexOf(text)).sort((a, b) => a - b),
     )

@@ -84,8 +84,8 @@ export function pictureOf(report: Report, shown: PictureOptions = {}): SvgPictur
   const facts = [isViolated && headline !== undefined ? verdict : undefined, report.target, count, origin]
   sheet.put(facts.filter((fact) => fact !== undefined).join(' · '), { fill: 'soft' })
   sheet.section('WHY', reportReasons(report).map(partsToProse))
-  for (const label of ['CHANGE', 'SETTINGS'] as const)
-    sheet.section(label, notesLabelled(report, label).map(partsToProse))
+  sheet.section('FIX', notesLabelled(report, 'CHANGE').map(partsToProse))
+  sheet.section('SETTINGS', notesLabelled(report, 'SETTINGS').map(partsToProse))
   sheet.y += 12
   drawDiagram(sheet, geometry, index, emphasis, rows, violatedAt)
   drawLegend(sheet, report, index, cited.size > 0)

@@ -1,5 +1,7 @@
 /** The facts below the steps: the messages that have not arrived, and how the run was found. */
 import { getOrInsert } from '../../kernel/base/index.js'
+import { isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
+import { IGNORED_TITLE } from '../notes.js'
 import type { Trace } from '../trace.js'
 import type { FrameEntry } from './frame.js'
 import { aboutPhrases, budgetPhrases, configWords, lengthWords, shrunkFieldWords } from './header.js'
@@ -23,12 +25,16 @@ export function footerEntries(scene: Scene, limit: WidthLimit, hint: string | un
   const naming = connection === undefined ? [] : [phrase(`${connection} is a connection (node/restarts.number)`)]
   const more = isSummary ? [] : budgetPhrases(trace)
   return [
-    { label: 'Not delivered', items: undeliveredPhrases(scene, limit, isSummary) },
+    { label: isFinished(trace) ? IGNORED_TITLE : 'Not delivered', items: undeliveredPhrases(scene, limit, isSummary) },
     { label: 'Servers', items: [...servers, ...naming] },
     { label: 'Needs', items: isSummary ? [] : needsPhrases(scene) },
     { label: 'Found', items: [...found, ...more, ...(limit.isCut ? [phrase(hint ?? FULL_VALUES_HINT, 'dim')] : [])] },
   ]
 }
+
+/** A run is quiescent only if whatever is still in flight is ignored or obsolete. Its delay is then not the cause. */
+const isFinished = ({ property, lasso, verdict }: Trace): boolean =>
+  isQuiescenceProperty(property) && lasso === undefined && verdict === undefined
 
 /** `config willing, reduced to participants 2 (from 3); 7 steps, the shortest`. */
 export function briefOrigin(trace: Trace, limit: WidthLimit): Phrase[] {

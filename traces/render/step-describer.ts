@@ -7,9 +7,17 @@ import { neededOvertakes, type Overtake } from './ingredients.js'
 import { rowsOf, type StepRow } from './rows.js'
 import { actorOf, isMarked, type Scene } from './scene.js'
 import { widthOf } from './text.js'
+import { Abbreviations } from './words/abbreviations.js'
 import { callSourcePhrases, withCallResult } from './words/call.js'
 import { codePhrases } from './words/code.js'
-import { changePhrases, lostPhrases, lostTimerPhrases, observerPhrases, sendPhrases } from './words/effects.js'
+import {
+  changePhrases,
+  lostPhrases,
+  lostTimerPhrases,
+  observerPhrases,
+  type Shortening,
+  sendPhrases,
+} from './words/effects.js'
 import { firstLinePhrases } from './words/first-line.js'
 import { isMicroOperationList, outcomeWords, responsePhrase } from './words/operation.js'
 import { RepeatedRecords } from './words/repeated-records.js'
@@ -30,6 +38,7 @@ export interface StepParagraph {
 export class StepDescriber {
   private readonly overtakes: ReadonlyMap<number, Overtake>
   private readonly records: RepeatedRecords | undefined
+  private readonly abbreviations: Abbreviations | undefined
   /** A written explanation states what the observers saw. A generated one has only their last values. */
   private readonly showsReadObservers: boolean
 
@@ -41,6 +50,7 @@ export class StepDescriber {
     const sentences = sentencesOf(scene.trace)
     this.overtakes = new Map(neededOvertakes(scene).map((overtake) => [overtake.step, overtake]))
     this.records = isSummary ? new RepeatedRecords(scene.trace) : undefined
+    this.abbreviations = isSummary ? new Abbreviations(scene) : undefined
     this.showsReadObservers = sentences.length === 0 || sentences.some(({ kind }) => kind === 'values')
   }
 
@@ -54,7 +64,7 @@ export class StepDescriber {
 
   /** The first paragraph is the event. Rows must be described in order, since a record is shown in full only at first. */
   describe(row: StepRow, width: number): StepParagraph[] {
-    const { scene, records } = this
+    const { scene, records, abbreviations } = this
     const { step } = row
     const isDeciding = isMarked(scene, row) || row.last === scene.trace.steps.length
     const limit = isDeciding || !this.isSummary ? this.limit.whole : this.limit.wide
@@ -63,9 +73,14 @@ export class StepDescriber {
       const short = phrases.map(({ text, tone }) => phrase(records?.shorten(text) ?? text, tone))
       return fitsOneLine(phrases, width - indent) ? phrases : short
     }
-    const firstLine = firstLinePhrases(scene, row, limit, this.overtakes.get(row.last))
-    const event = shortened(withCallResult(firstLine, row, limit))
-    const effects = shortened(this.effectsOf(step), EFFECT_INDENT)
+    const event = shortened(withCallResult(this.firstLineOf(row, limit, width), row, limit))
+    for (const { text } of event) abbreviations?.noteShown(text)
+    // The changes of a deciding step are never abbreviated.
+    const effects = shortened(
+      isDeciding ? this.effectsOf(step) : this.briefEffectsOf(step, width - EFFECT_INDENT),
+      EFFECT_INDENT,
+    )
+    for (const { text } of effects) abbreviations?.noteShown(text)
     const responses = step.client.filter(({ type }) => type !== 'invoke')
     const immediate = immediateResponseOf(step)
     if (immediate !== undefined)
@@ -89,11 +104,39 @@ export class StepDescriber {
     ].filter(({ phrases }) => phrases.length > 0)
   }
 
-  /** A summary has every change of a node. It has other effects only where the step would look idle without them. */
-  effectsOf(step: TraceStep): Phrase[] {
+  /** Only the message of a model is abbreviated: the arguments of a real call or an operation are what the user wrote. */
+  private firstLineOf(row: StepRow, limit: WidthLimit, width: number): Phrase[] {
+    const { scene, abbreviations } = this
+    const phrasesWithin = (each: WidthLimit) => firstLinePhrases(scene, row, each, this.overtakes.get(row.last))
+    const full = phrasesWithin(limit)
+    const isMessage = row.step.event.type === 'deliver' && row.step.details === undefined
+    if (abbreviations === undefined || !isMessage) return full
+    // A step without changes has its effects on the same line.
+    const rest = row.step.changes.length === 0 ? this.effectsOf(row.step) : []
+    const brief = phrasesWithin(limit.untracked.abbreviating(abbreviations.ofMessage(row.step)))
+    return this.savesLine([...full, ...rest], [...brief, ...rest], width) ? brief : full
+  }
+
+  private briefEffectsOf(step: TraceStep, width: number): Phrase[] {
+    const { abbreviations } = this
+    const full = this.effectsOf(step)
+    if (abbreviations === undefined || fitsOneLine(full, width)) return full
+    const brief = this.effectsOf(step, { abbreviations, width })
+    return this.savesLine(full, brief, width) ? brief : full
+  }
+
+  /** An abbreviation is used only if it saves a line. The report then says that it has left something out. */
+  private savesLine(full: readonly Phrase[], brief: readonly Phrase[], width: number): boolean {
+    const isShorter = lineCount(brief, width) < lineCount(full, width)
+    if (isShorter) this.limit.noteCut()
+    return isShorter
+  }
+
+  /** A summary has every changed field of a node. It has other effects only where the step would look idle without them. */
+  effectsOf(step: TraceStep, shortening?: Shortening): Phrase[] {
     const { scene, isSummary } = this
     const limit = isSummary ? this.limit.wide : this.limit.whole
-    const changes = changePhrases(scene, step, limit)
+    const changes = changePhrases(scene, step, limit, shortening)
     const synced = step.synced ? [phrase('syncs to disk', 'dim')] : []
     const lost = [...lostPhrases(scene, step, limit), ...(isSummary ? lostTimerPhrases(scene, step) : [])]
     // The details of real code locate its calls, so the calls must be named.
@@ -105,8 +148,10 @@ export class StepDescriber {
   }
 }
 
-const fitsOneLine = (phrases: readonly Phrase[], width: number): boolean =>
-  widthOf(phrases.map(({ text }) => text).join('; ')) <= width
+const lineCount = (phrases: readonly Phrase[], width: number): number =>
+  Math.ceil(widthOf(phrases.map(({ text }) => text).join('; ')) / width)
+
+const fitsOneLine = (phrases: readonly Phrase[], width: number): boolean => lineCount(phrases, width) <= 1
 
 /** The response to the operation that the step invokes. That of a transaction is too long to share its line. */
 function immediateResponseOf({ event, client }: TraceStep): ClientEvent | undefined {

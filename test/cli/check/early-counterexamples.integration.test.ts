@@ -51,7 +51,7 @@ test('prints and saves each counterexample while the runs continue, and only onc
   expect(stdout).toMatch(/at most 12 letters.*interrupted/)
   expect(readdirSync(join(cwd, '.faultline')).filter((name) => name.endsWith('.json'))).toHaveLength(2)
 
-  const again = await faultline(`check ${file}/broken ${ENDLESS}`, { cwd, meanwhile })
+  const again = await faultline(`check ${file}/broken ${ENDLESS}`, { cwd, meanwhile: interruptAt(/^again: /m) })
   expect(again.stdout.match(/\(again, from /g)).toHaveLength(2)
 })
 

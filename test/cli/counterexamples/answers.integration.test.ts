@@ -16,12 +16,11 @@ test("a planted bug's report starts with the bug, its cause, and the divergence 
   expect(flowed(stdout)).toMatch(
     /▸ 7 [^←]*server1 ← server2: appended\([^←]*\^ First difference: raft leaves commitIndex/,
   )
-  expect(stdout).toMatch(
-    /^✗ +\d+ .*^ {2}Found: .*^ {2}Change: Count replicas only for entries of the leader's own term/ms,
-  )
-  // Only one run is drawn; the others get one line each.
+  expect(stdout).toMatch(/^✗ +\d+ .*^ {2}Found: .*^ {2}Fix: Count replicas only for entries of the leader's own term/ms)
+  // Only one run is drawn; the others get one row each.
   expect(stdout.match(/VIOLATED/g)).toHaveLength(1)
-  expect(stdout.match(/^Also violated, in \d+ steps: /gm)).toHaveLength(2)
+  expect(stdout).not.toContain('Also violated')
+  expect(stdout.match(/^ {2}✗ /gm)!.length).toBeGreaterThanOrEqual(3)
 })
 
 test("Raft's figure 8 fits in 84 lines with every payload and every field that the property reads, and --verbose shows the rest", {
@@ -45,7 +44,7 @@ test('a violation caused by a setting is explained within ten lines, with the se
   const { stdout } = await quickly('check snapshot-isolation --runs 100')
   expect(stdout.split('\n').slice(0, 10).join('\n')).toMatch(/^ {2}T1 is client1's transaction/m)
   expect(stdout).toMatch(
-    /^ {2}Change: Set isolation=serializable \(now snapshot\), as in\s+--config\s+serializable-write-skew\.\s+Rechecked/m,
+    /^ {2}Fix: Set isolation=serializable \(now snapshot\), as in\s+--config\s+serializable-write-skew\.\s+Rechecked/m,
   )
 })
 
@@ -67,7 +66,7 @@ test('replay prints the same notes', async () => {
   const [file] = Object.keys(filesIn(cwd))
   const { stdout } = await quickly(`replay ${file}`, { cwd })
   expect(stdout).toMatch(/^ {2}Planted bug: A participant that voted yes aborts unilaterally/m)
-  expect(flowed(stdout)).toMatch(/First difference: two-phase-commit sends ask to coordinator; the bug.* Change: /)
+  expect(flowed(stdout)).toMatch(/First difference: two-phase-commit sends ask to coordinator; the bug.* Fix: /)
 })
 
 test('--show draws a shortest witness and exits with 0', { tags: ['long'] }, async () => {
@@ -155,7 +154,7 @@ export const spins = suite(base, [still], { variants: [{ variant: variant(base, 
   const { stdout, code } = await quickly(`check ${file}/stops --runs 10 --no-database`)
   expect(code).toBe(1)
   expect(stdout).toMatch(/^✗ VIOLATED: still \(always\) · spins\/stops\n.*\n {2}Planted bug: It stops\n/)
-  expect(stdout).not.toContain('Change:')
+  expect(stdout).not.toContain('Fix:')
 })
 
 test('the search for a witness stops at the first one', async () => {

@@ -22,7 +22,7 @@ export const checks = machineSuite(fork, [
 ])`,
     'fork.ts',
   )
-  const { stdout } = await quickly(`exhaust ${file} --no-database`)
+  const { stdout } = await quickly(`exhaust ${file} --no-database --verbose`)
   expect(stdout).toContain('This run also violates: even.')
   expect(stdout).toMatch(/Also violated, in \d steps?: not 2/)
 })

@@ -1,18 +1,25 @@
-/** The effects of a step in the terminal. Unlike a page's caption, they leave out no change and use no message ids. */
+/** The effects of a step in the terminal. Unlike a page's caption, they name every changed field and use no message ids. */
 import { isNodeStop } from '../../../kernel/base/events/index.js'
 import { getOrInsert } from '../../../kernel/base/index.js'
 import type { StateChange, TraceStep } from '../../trace.js'
 import { actorOf, type Scene } from '../scene.js'
-import { escapeInvisible } from '../text.js'
+import { escapeInvisible, widthOf } from '../text.js'
 import { type Phrase, phrase } from '../wrap.js'
-import { differenceWords } from './difference.js'
+import type { Abbreviations } from './abbreviations.js'
+import { type DiffContext, differenceWords } from './difference.js'
 import { REFUSED_VERB, shapeOf } from './shape.js'
 import { decidingFields, diffContextOf, groupByNode } from './step.js'
 import { messageType, valueWords } from './value.js'
 import type { WidthLimit } from './width-limit.js'
 
+/** How to shorten the changes of a field that are wider than `width`. */
+export interface Shortening {
+  readonly abbreviations: Abbreviations
+  readonly width: number
+}
+
 /** One phrase for each changed field. The deciding fields come first, and are never cut. */
-export function changePhrases(scene: Scene, step: TraceStep, limit: WidthLimit): Phrase[] {
+export function changePhrases(scene: Scene, step: TraceStep, limit: WidthLimit, shortening?: Shortening): Phrase[] {
   const { event } = step
   const owner = actorOf(event) ?? ('node' in event ? event.node : undefined)
   const fieldOf = decidingFields(scene, step)
@@ -22,11 +29,31 @@ export function changePhrases(scene: Scene, step: TraceStep, limit: WidthLimit):
     for (const change of changes) getOrInsert(fields, change.path[0], () => []).push(change)
     const context = diffContextOf(scene, step, node)
     const lead = `${node === owner ? '' : `${node}: `}${context.isLoss ? 'forgets ' : ''}`
+    const wordsOf = (field: readonly StateChange[]): string[] => {
+      const words = isDeciding(field)
+        ? differenceWords(field, context, limit.whole)
+        : fieldWords(field, context, limit, shortening)
+      for (const text of words) shortening?.abbreviations.noteShown(text)
+      return words
+    }
     return [...fields.values()]
       .sort((a, b) => Number(isDeciding(b)) - Number(isDeciding(a)))
-      .flatMap((field) => differenceWords(field, context, isDeciding(field) ? limit.whole : limit))
+      .flatMap(wordsOf)
       .map((text, i) => phrase(i === 0 ? lead + text : text))
   })
+}
+
+function fieldWords(
+  field: readonly StateChange[],
+  context: DiffContext,
+  limit: WidthLimit,
+  shortening?: Shortening,
+): string[] {
+  const full = differenceWords(field, context, limit)
+  if (shortening === undefined || widthOf(full.join('; ')) <= shortening.width) return full
+  const { changes, abbreviate, isPartial } = shortening.abbreviations.ofField(field)
+  const words = differenceWords(changes, context, limit.untracked.abbreviating(abbreviate))
+  return isPartial ? words.with(-1, `${words.at(-1)}, …`) : words
 }
 
 /** `sends vote to server1`. A payload is shown here only if no later step shows it. */

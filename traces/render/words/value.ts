@@ -30,6 +30,7 @@ export function contrastedValueWords(value: Json, others: readonly Json[], limit
 
 function fittedText(part: TextPart, limit: WidthLimit): string {
   const whole = partText(part)
+  limit.abbreviate?.(part)
   const text = prune(part, limit.width)
   if (text !== whole || whole.includes('…')) limit.noteCut()
   return text

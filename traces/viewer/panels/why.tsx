@@ -19,6 +19,8 @@ function Why({ view }: { view: TraceView }) {
   const [settings] = notesLabelled(view.report, 'SETTINGS')
   const reasons = reportReasons(view.report)
   const last = view.violatedAt ?? steps.length
+  // The labels of the edges mean something only beside the sentences that `EdgeType` marks with them.
+  const cycle = evidence?.cycle?.edges.every(({ text }) => text !== '') ? evidence.cycle : undefined
   return (
     <section class="answer" aria-labelledby="why-title">
       <div class="why">
@@ -42,7 +44,7 @@ function Why({ view }: { view: TraceView }) {
       <div class="remedy">
         {change !== undefined && (
           <div class="change">
-            <h2>Change</h2>
+            <h2>Fix</h2>
             <div class="prose">
               <p>
                 <Linked view={view} parts={change} />
@@ -52,7 +54,12 @@ function Why({ view }: { view: TraceView }) {
           </div>
         )}
         {settings !== undefined && <p class="aside settings">Settings: {isolatedText(partsToText(settings))}</p>}
-        {evidence?.cycle !== undefined && <CycleDiagram view={view} cycle={evidence.cycle} />}
+        {cycle !== undefined && (
+          <>
+            <h3>Each must come before the next</h3>
+            <CycleDiagram view={view} cycle={cycle} />
+          </>
+        )}
         <InvolvedOperations view={view} />
       </div>
     </section>

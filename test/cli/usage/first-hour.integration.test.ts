@@ -1,0 +1,76 @@
+/** What a newcomer types first leads somewhere, and the first report fits a screen. */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { expect, test } from 'vitest'
+import { flowed } from '../../traces/flowed.js'
+import { expectRefused, fileWith, folder, quickly } from '../run.js'
+
+test('the usual name of a family works in every command that takes a protocol', async () => {
+  const cwd = folder()
+  for (const [command, expected] of [
+    ['list LWW', /^multi-leader/],
+    ['exhaust sink', /^idempotent-sink · orders/],
+    ['check 2PC/impatient-participant --quick', /two-phase-commit\/impatient-participant/],
+    ['check two-phase-commit/impatient-participant --against 2pc --runs 20', /two-phase-commit/],
+    ['init copy --from crdt', /crdt-state\.check\.ts --expected/],
+  ] as const)
+    expect((await quickly(command, { cwd })).stdout, command).toMatch(expected)
+  await expectRefused('systems saga', /faultline check order-saga/)
+})
+
+test('a folder with such a name is never taken for the shipped model', async () => {
+  const cwd = folder()
+  mkdirSync(join(cwd, 'saga'))
+  const { code, stderr } = await quickly('check saga', { cwd })
+  expect([code, stderr]).toEqual([254, expect.stringContaining('in the folder saga')])
+})
+
+test('another word for check, or a target without a command, suggests check', async () => {
+  await expectRefused('test raft --quick', /unknown command 'test': did you mean faultline check raft --quick\?/)
+  await expectRefused('2pc', /did you mean faultline check 2pc\?/)
+})
+
+test('the starter is a project, whose CI fails once its planted bug is no longer caught', async () => {
+  const cwd = folder()
+  await quickly('init .', { cwd })
+  const quick = await quickly('check . --quick --no-database', { cwd })
+  expect(quick).toMatchObject({ code: 0, stdout: expect.stringContaining('1 of 1 planted bug caught') })
+  expect(quick.stdout).toContain('a full check: faultline check model.check.ts')
+
+  const model = join(cwd, 'model.ts')
+  const source = readFileSync(model, 'utf8')
+  writeFileSync(model, source.replace('durable: []', "durable: ['log']"))
+  expect(readFileSync(model, 'utf8')).not.toBe(source)
+  const [, command] = JSON.parse(readFileSync(join(cwd, 'package.json'), 'utf8')).scripts['check:ci'].split(
+    'faultline ',
+  )
+  const { code, stdout } = await quickly(`${command} --runs 100 --no-database`, { cwd: copyOf(cwd) })
+  expect([code, stdout]).toEqual([1, expect.stringContaining('0 of 1 planted bug caught')])
+})
+
+/** A process loads each model once, so an edit needs another path. */
+function copyOf(project: string): string {
+  const copy = folder()
+  writeFileSync(join(copy, 'model.ts'), readFileSync(join(project, 'model.ts')))
+  return copy
+}
+
+test('a report names each violation and each expectation once', async () => {
+  const { stdout } = await quickly('check quorum-store --runs 300 --states 0', { cwd: folder() })
+  for (const text of ['sequential', 'one read may return']) expect(flowed(stdout).split(text), text).toHaveLength(2)
+  expect(stdout).toContain('✗ 4 violated, as expected: monotonic-reads, causal, sequential, linearizable')
+  expect(stdout).not.toContain("write '', value ∅}, stored")
+})
+
+test('a property may print its arguments', async () => {
+  const file = fileWith(
+    `import { everyStep, suite, vocabulary } from 'faultline'
+import { Record } from 'immutable'
+const { role, next, setTimer, protocol } = vocabulary()
+const server = role({ init: () => next(Record({ term: 0 })(), setTimer('elect')), timeout: { elect: (state) => next(state.set('term', 1)) } })
+const model = protocol({ name: 'printed', roles: { server }, cluster: () => ({ server: 1 }), configs: { default: {} }, workload: () => [] })
+export const checks = suite(model, [everyStep('printable', (_, after, event) => JSON.stringify([after, event]).includes('"term":1'))])`,
+    'printed.ts',
+  )
+  expect(await quickly(`exhaust ${file}`)).toMatchObject({ code: 0, stderr: '' })
+})
