@@ -65,7 +65,8 @@ test('the changes that copy a record are left out only if it has been shown', ()
 
 test('a message keeps its own empty fields, and the id of any but the latest operation', () => {
   const message = (op: string) => ({ type: 'report', missing: [], copy: { counter: 0, writer: '', value: null }, op })
-  const drawn = (op: string, more = {}) => draw({ event: { ...delivery.event, message: message(op) } as never }, more)
+  const drawn = (op: string, more = {}) =>
+    draw({ event: { ...delivery.event, message: message(op) } as never }, more, { width: 110 })
   expect(drawn(current)).toContain('report(missing [], copy {counter 0, value ∅})')
   expect(drawn('client9#1')).toContain('op client9#1)')
   expect(drawn(current, { why: [`It answered ${current} twice.`] })).toContain(`op ${current})`)

@@ -6,12 +6,12 @@ import {
   type Callee,
   type GuardScope,
   inspectUnguarded,
-  isRoutineName,
   runGuarded,
   STEP_EVENT,
   watchValue,
 } from '../../../kernel/guards/index.js'
 import { ModelError, type State } from '../../../kernel/index.js'
+import { isRoutineName } from '../../../kernel/internal.js'
 import type { MovableView, StepSource } from './step-source.js'
 
 /** A read is a slot, shifted left by two bits, plus one of these. */
