@@ -11,6 +11,7 @@ import {
   watchValue,
 } from '../../../kernel/guards/index.js'
 import { ModelError, type State } from '../../../kernel/index.js'
+import { isRoutineName } from '../../../kernel/internal.js'
 import type { MovableView, StepSource } from './step-source.js'
 
 /** A read is a slot, shifted left by two bits, plus one of these. */
@@ -94,6 +95,7 @@ export function spyOn(event: object, onRead: () => void): never {
 
 /** Libraries probe their arguments for members, so only a read in the user's code is refused. */
 function refuseMember(name: string, hook: Callee): void {
+  if (isRoutineName(name)) return
   inspectUnguarded((scope) => {
     const location = scope.slips?.sites.findReader(hook)
     const hint = suggestName(name, ['type', ...STEP_EVENT.optional!])
