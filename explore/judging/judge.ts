@@ -28,7 +28,7 @@ import {
   viewOf,
 } from '../../kernel/index.js'
 import { ticksUntilWork } from '../../kernel/internal.js'
-import { messageWithLine } from '../../kernel/system/index.js'
+import { messageWithLine, needsIdleProbe } from '../../kernel/system/index.js'
 import { describeNonBoolean, describeValue } from '../../kernel/value/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import type { AnyStepProperty } from '../../properties/internal.js'
@@ -101,8 +101,13 @@ export class Judge {
         return first
       }
       case 'quiescent-states':
-        if (this.system.cluster.protocol.definition.runtime?.servers) return this.#failsWithServerAt(run, property)
-        return firstIndex(run, (state) => this.isQuiescent(state, property) && this.answer(property, state) !== true)
+        return firstIndex(
+          run,
+          (state) =>
+            !this.holdsUnprobed(state, property) &&
+            this.isQuiescent(state, property) &&
+            this.answer(property, state) !== true,
+        )
       case 'histories': {
         if (!needsEveryPrefix(property.checker) && this.verdict(property.checker, run.last).verdict !== 'invalid')
           return undefined
@@ -116,13 +121,13 @@ export class Judge {
     }
   }
 
-  /** The idle probe is slow with a real server, so it runs only where the property is false. */
-  #failsWithServerAt(run: Run, property: AnyProperty): number | undefined {
+  /** Whether a `finally` holds in a state whose quiescence only the idle probe could decide. That probe is then needless. */
+  holdsUnprobed(state: State, property: AnyProperty): boolean {
     const { system } = this
-    return firstIndex(
-      run,
-      (state) =>
-        mayBeQuiescent(system, state) && this.answer(property, state) !== true && this.isQuiescent(state, property),
+    return (
+      system.cluster.protocol.definition.runtime !== undefined &&
+      needsIdleProbe(system, state, this.ignoredTimersOf(property)) &&
+      this.answer(property, state) === true
     )
   }
 

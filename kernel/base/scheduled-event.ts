@@ -18,7 +18,7 @@ export type OpId = string & { readonly [opIdBrand]?: 'OpId' }
  * - `invoke`: a client begins the next operation of its workload at a node; `giveUp`: it stops waiting (`info`).
  * - `crash`: a node loses all but its durable fields; `restart`: it runs `recover` and takes part again.
  * - `proceed`: a simulated program carries out the next effect of its step; `callFailure`: one of its calls fails.
- * - `eviction`: a partitioned log takes partitions from one of its consumers.
+ * - `eviction`: a partitioned log takes partitions from one of its consumers, or refuses its next commit.
  * - `act`: an implementation takes one of the actions that its adapter offers; `choice` is the label.
  * - `wipe`: a crashed node loses its disk.
  * - `partition`: messages between different groups are held back until `heal`; a bridge reaches both groups, and in a

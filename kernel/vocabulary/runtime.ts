@@ -4,6 +4,7 @@
  */
 import type { EventsWith, MessageEffect } from '../base/events/index.js'
 import type { NodeId } from '../base/scheduled-event.js'
+import type { ModelWarning } from '../user-code/diagnostics.js'
 
 type Handler = (...args: never[]) => unknown
 
@@ -92,7 +93,7 @@ export interface RoleRuntime {
   readonly proceed: Handler
   /** Makes one of the node's calls fail. */
   readonly callFailure: Handler
-  /** @internal Present if the node is a partitioned log. Takes partitions from a consumer. */
+  /** @internal Present if the node is a partitioned log. Takes partitions from a consumer, or rebalances its group. */
   readonly eviction?: Handler
   /** @internal Whether a fault of the network cannot strike this message, which the node sends or receives. */
   exempts?(fault: MessageEffect, message: never): boolean
@@ -149,8 +150,13 @@ export interface ProtocolRuntime {
   storedSteps(context: never): number
   /** Describes, for traces, the tick that led to this true time and these nodes. */
   describeTick(nodes: readonly RestingNode[], time: number): readonly string[]
-  /** Whether the programs' timers, and the messages that they cause, would change nothing but hidden fields. */
-  areTimersIdle(nodes: readonly RestingNode[]): boolean
+  /**
+   * Whether the programs' timers, and the messages that they cause, would change nothing but hidden fields. If an operation
+   * waits, and may or may not end, they are not idle, and `onUndecided` receives the reason.
+   */
+  areTimersIdle(nodes: readonly RestingNode[], onUndecided?: (wait: ModelWarning) => void): boolean
+  /** @internal Whether idle timers would go on firing for ever. Absent if random runs are not to be paced for that. */
+  hasPeriodicTimers?(nodes: readonly RestingNode[]): boolean
   /** @internal If they are not idle: the first timer with a visible effect, and that effect, as a clause. */
   describeBusyTimers?(nodes: readonly RestingNode[]): string | undefined
   /** Present with `servers`. The cost of `areTimersIdle`, in steps; 0 if none of them is a server's. */

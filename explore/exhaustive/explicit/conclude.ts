@@ -72,7 +72,8 @@ export function exhaustVerdictOf(
     const threw = finding.threw === undefined ? {} : { reason: finding.threw }
     return { ...common, verdict: isReached ? 'valid' : 'invalid', ...threw, length: finding.length }
   }
-  if (finding.isStalled) return { ...common, ...noProgressVerdict(property, finding.probeError) }
+  const wait = undecidedWaitOf(property, report.diagnostics)
+  if (finding.isStalled) return { ...common, ...noProgressVerdict(property, finding.probeError, wait) }
   if (report.end === 'stop' || report.end === 'running')
     return unknown(
       'interrupted',
@@ -88,7 +89,6 @@ export function exhaustVerdictOf(
   if (isReached) return unreachedVerdict(report, common, unknown)
   if (finding.undecided !== undefined) return unknown('undecided', finding.undecided)
   if (!report.isAlive) return unknown('vacuous', 'only faults are possible, and no handler ran')
-  const wait = undecidedWaitOf(property, report.diagnostics)
   if (wait !== undefined) return unknown('no-progress', wait)
   const withheld = withheldVerdictOf(property, report.activity)
   if (withheld !== undefined) return { ...common, ...withheld }

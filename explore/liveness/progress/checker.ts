@@ -4,6 +4,7 @@ import seedrandom from 'seedrandom'
 import { RECOVERIES, recoveriesNeeded } from '../../../kernel/base/events/index.js'
 import type { PropertyJudgedOn } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyView, catchModelError, Run, type State, type System } from '../../../kernel/index.js'
+import { undecidedWaitIn } from '../../../kernel/system/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { LivenessProperty } from '../../../properties/internal.js'
 import type { Trace } from '../../../traces/index.js'
@@ -11,6 +12,7 @@ import { findChangedAnswers } from '../../judging/changed-answers.js'
 import { describeChangedAnswer } from '../../judging/held-answers.js'
 import type { Judge } from '../../judging/judge.js'
 import type { ShortestOptions } from '../../judging/results.js'
+import { undecidedWaitOf } from '../../judging/undecided-wait.js'
 import type { NodeRenaming } from '../../state-space/node-renaming.js'
 import { DEPTH_DEFAULT } from '../../walks/schedules.js'
 import { walk } from '../../walks/walk.js'
@@ -100,6 +102,21 @@ export class ProgressChecker {
       const sample = [...sampleEvenly(list, 10 * SAMPLE_SIZE), ...this.#runEnds(10 * SAMPLE_SIZE)]
       for (const { name } of properties) this.#probedStates.set(name, sample.length)
       this.#check(properties, () => sample, poll, true)
+    }
+    this.#findUndecidedWait(properties, list)
+  }
+
+  /** The search has met such a wait if it has left a note. The probe may have skipped its state, or seen the wait end. */
+  #findUndecidedWait(properties: readonly AnyProperty[], list: CandidateList | undefined): void {
+    const { system } = this.judge
+    const report = system.cluster.guards.diagnostics.toReport()
+    const open = properties.filter((each) => !this.#stalls.has(each.name) && undecidedWaitOf(each, report))
+    if (list === undefined || open.length === 0) return
+    for (const candidate of sampleEvenly(list, list.size)) {
+      if (undecidedWaitIn(system, candidate.state) === undefined) continue
+      const run = candidate.run()
+      for (const property of open) this.#stalls.set(property.name, { candidate, run, isProved: false, property })
+      return
     }
   }
 

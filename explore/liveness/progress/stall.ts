@@ -3,6 +3,7 @@ import { EVENT, KINDS } from '../../../kernel/base/events/index.js'
 import { isLiveness, isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, isQuiescent, kindOf, Run, replayExactly, timerOf } from '../../../kernel/index.js'
 import { ticksUntilWork } from '../../../kernel/internal.js'
+import { undecidedWaitIn } from '../../../kernel/system/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { shrinkRun } from '../../../traces/index.js'
 import { Judge } from '../../judging/judge.js'
@@ -22,6 +23,8 @@ export interface Stall {
   readonly cycleStart?: number
   /** Present if the stall is proved to be a violation in another way: the run ends quiescent, and violates a `finally`. */
   readonly endsViolated?: true
+  /** Present if the run ends in an undecided wait, which this describes. */
+  readonly wait?: string
 }
 
 export const isProvedStall = ({ cycleStart, endsViolated }: Stall): boolean =>
@@ -37,8 +40,9 @@ const WORK_STEPS_MAX = 16
 const DEADLINES_MAX = 8
 const WAITED_TICKS_MAX = 512
 
-/** Whether the run ends in a stalled state. */
+/** Whether the run ends in a stalled state. For a `finally`, an undecided wait is one. */
 export const endsInStall = (run: Run, property: AnyProperty, judge: Judge): boolean =>
+  (isQuiescenceProperty(property) && undecidedWaitIn(run.system, run.last) !== undefined) ||
   stallTest(property, judge, 'full')(run)
 
 function stallTest(

@@ -37,6 +37,7 @@ import {
   type Stall,
   shrinkStall,
 } from './stall.js'
+import { shrinkUndecidedWait } from './undecided-wait.js'
 
 type PredicateProperty = Exclude<AnyProperty, { readonly kind: KindJudgedOn<'histories'> }>
 
@@ -51,7 +52,9 @@ export function stallTrace(
   property: AnyProperty,
   { modelFile, unshrunk, shouldStop, seed, run: index, keepsStem }: StallTraceOptions,
 ): Trace {
-  const stall = keepsStem ? continueStall(found, property) : shrinkStall(found, property, shouldStop)
+  const stall =
+    shrinkUndecidedWait(found, property, shouldStop) ??
+    (keepsStem ? continueStall(found, property) : shrinkStall(found, property, shouldStop))
   const { run, cycleStart } = stall
   if (cycleStart !== undefined && isLiveness(property))
     return lassoTrace({ run, start: cycleStart }, property, modelFile, { seed, run: index, steps: run.length })
@@ -132,7 +135,9 @@ function describeObstacle(continued: Run, stalledAt: number, property: AnyProper
     : "That is short of a proof, because time goes on for ever beyond the clock's horizon."
 }
 
-function explainStall({ run, stalledAt, cycleStart }: Stall, property: PredicateProperty): Required<TraceExplanation> {
+function explainStall(stall: Stall, property: PredicateProperty): Required<TraceExplanation> {
+  const { run, stalledAt, cycleStart, wait } = stall
+  if (wait !== undefined) return explanationFields([{ parts: ['After ', { step: stalledAt }, `, ${wait}.`] }])
   const ignored = new Judge(run.system).ignoredTimersOf(property)
   const others = ignored.length === 0 ? '' : ` other than ${ignored.join(' and ')}`
   const subject = isLiveness(property) && property.subject !== undefined ? ` for ${property.subject}` : ''

@@ -2,8 +2,9 @@
 import { isLiveness, isPersistence } from '../../../kernel/base/property-kinds/index.js'
 import { type UnknownVerdict, unknownVerdict } from '../../judging/unknown-cause.js'
 
-/** `error` is the message of a model error that kept the probe from going on. */
-export function noProgressVerdict(property: { readonly kind: string }, error?: string): UnknownVerdict {
+/** `error` is the message of a model error that kept the probe from going on, and `wait` describes an undecided wait. */
+export function noProgressVerdict(property: { readonly kind: string }, error?: string, wait?: string): UnknownVerdict {
+  if (wait !== undefined && error === undefined) return unknownVerdict('no-progress', wait)
   const goal = isPersistence(property)
     ? 'way to stay at the goal'
     : isLiveness(property)

@@ -8,6 +8,7 @@ import {
   isReachability,
 } from '../../../kernel/base/property-kinds/index.js'
 import { mayBeQuiescent, type State } from '../../../kernel/index.js'
+import { undecidedWaitIn } from '../../../kernel/system/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { type Judge, needsEveryPrefix, type PropertyAnswer } from '../../judging/judge.js'
 import { AnswerProbe, CycleTables, isSameState, LassoFinder } from '../../liveness/progress/index.js'
@@ -22,6 +23,11 @@ export interface GuidedFinding {
   readonly steps: number
   /** The error message, if the property threw instead of returning `false`. */
   readonly threw?: string
+}
+
+/** The first run to a state in which an operation of a program may or may not wait for ever. */
+export interface GuidedWait extends Pick<GuidedFinding, 'path' | 'steps'> {
+  readonly reason: string
 }
 
 /** Budget for continuing rollouts into lassos: steps per liveness property, for each step of the search. */
@@ -40,6 +46,7 @@ export class Monitor {
   findings: GuidedFinding[] = []
   /** By property: the reason why its checker returned `unknown` on some history. */
   readonly undecided = new Map<string, string>()
+  wait: GuidedWait | undefined
   readonly #lassos = new Map<string, { readonly finder: LassoFinder; repairSteps: number }[]>()
   /** All liveness properties continue the same rollouts, so they share the results of handlers. */
   #cycleTables: CycleTables | undefined
@@ -88,7 +95,11 @@ export class Monitor {
           } else if (!invariantsHold) this.#expectTrue(property, judge.answer(property, state), path, steps)
           break
         case 'quiescent-states': {
-          if (!mayRest || !judge.isQuiescent(state, property)) break
+          if (!mayRest) break
+          const wait = this.wait ? undefined : undecidedWaitIn(judge.system, state)
+          if (wait !== undefined) this.wait = { path: pathToArray(path), steps, reason: wait.message }
+          const isSettled = judge.holdsUnprobed(state, property) && judge.undecidedReasonOf(property) === undefined
+          if (isSettled || !judge.isQuiescent(state, property)) break
           this.#expectTrue(property, judge.answer(property, state), path, steps)
           const reason = judge.undecidedReasonOf(property)
           if (reason !== undefined && !this.undecided.has(property.name)) this.undecided.set(property.name, reason)

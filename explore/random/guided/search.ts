@@ -18,7 +18,7 @@ import type { RandomSource } from '../../walks/schedulers/index.js'
 import { tableMaxOf } from '../sample/sampler.js'
 import { Corpus, type SavedState } from './corpus.js'
 import { Features } from './features.js'
-import { type GuidedFinding, Monitor } from './monitor.js'
+import { type GuidedFinding, type GuidedWait, Monitor } from './monitor.js'
 import { type Path, type PathStep, pathToArray, positionOf, replayPath } from './path.js'
 import { effectOf, type Impact } from './phases.js'
 import { createStrategy, type GuidedStrategy, type GuidedStrategyName, ROLLOUT_STEPS } from './strategy.js'
@@ -58,6 +58,7 @@ export interface GuidedResult {
   readonly budgets: readonly BudgetName[]
   /** By property: the reason why its checker returned `unknown` on some history. */
   readonly undecided: ReadonlyMap<string, string>
+  readonly wait?: GuidedWait
   /** Absent in progress reports. */
   readonly end?: 'budget' | 'decided' | 'stopped'
   readonly diagnostics?: DiagnosticReport
@@ -281,7 +282,7 @@ export class GuidedSearch {
   }
 
   #snapshot(): GuidedResult {
-    const { findings, undecided } = this.#monitor
+    const { findings, undecided, wait } = this.#monitor
     return {
       steps: this.#steps,
       rollouts: this.#rollouts,
@@ -290,6 +291,7 @@ export class GuidedSearch {
       findings: [...findings],
       budgets: KINDS.flatMap(({ kind, spends }) => (this.#hasOccurred[kind] ? spends : [])),
       undecided: new Map(undecided),
+      ...(wait && { wait }),
     }
   }
 }

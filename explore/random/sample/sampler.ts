@@ -23,7 +23,7 @@ import { VacuityDetector } from '../../judging/coverage/vacuity.js'
 import { Judge, needsEveryPrefix } from '../../judging/judge.js'
 import { RefinementJudge, refinementActivityOf, type StepJudge } from '../../judging/steps/index.js'
 import { runValidatorsOf } from '../../liveness/graph/index.js'
-import { AnswerProbe, findStalls, StuckRunDetector } from '../../liveness/progress/index.js'
+import { AnswerProbe, findStalls, StuckRunDetector, stepsToUndecidedWait } from '../../liveness/progress/index.js'
 import { locateRun, type Scheduler } from '../../walks/schedulers/index.js'
 import { Schedules } from '../../walks/schedules.js'
 import { FAST_CHECK_SETTINGS } from './fast-check-settings.js'
@@ -148,6 +148,7 @@ export class Sampler {
       liveness.filter(isLiveness).map((each) => [each.name, new StuckRunDetector(runValidatorsOf(each, this.#judge))]),
     )
     const stuckRuns: { readonly property: string; readonly run: number }[] = []
+    let firstWaitingRun: number | undefined
     const observe = (generated: Run) => {
       for (const [property, detector] of detectors) {
         if (detector.find(generated) === undefined) continue
@@ -156,6 +157,11 @@ export class Sampler {
       }
       if (hasFinally && !isFinished(generated.last))
         unfinished.push({ index: run, state: generated.last, run: () => generated })
+      if (hasFinally && firstWaitingRun === undefined) {
+        const waitsAt = stepsToUndecidedWait(generated)
+        // Asking the judge adds the note that gives the verdict its reason.
+        if (waitsAt !== undefined && !this.#judge.isQuiescent(generated.states[waitsAt]!)) firstWaitingRun = run
+      }
       for (const tally of tallies) tally.add(generated, run, depth)
       recorder.add(generated, depth)
       vacuity.add(generated)
@@ -180,9 +186,12 @@ export class Sampler {
       isQuiescenceProperty(property) && !isDecided && end !== 'stopped' ? [property] : [],
     )
     const stalls = findStalls(this.#judge, probed, () => unfinished)
-    const stallOf = ({ name }: AnyProperty): Pick<PropertyFinding, 'stall'> => {
-      const found = stalls.get(name)
-      if (found === undefined) return {}
+    const stallOf = (property: AnyProperty): Pick<PropertyFinding, 'stall'> => {
+      const found = stalls.get(property.name)
+      if (found === undefined)
+        return firstWaitingRun !== undefined && probed.includes(property as never)
+          ? { stall: { run: firstWaitingRun, isProved: false } }
+          : {}
       const { candidate, isProved, error } = found
       return { stall: { run: candidate.index, isProved, ...(error !== undefined && { error }) } }
     }

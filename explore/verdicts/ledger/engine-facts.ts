@@ -21,7 +21,7 @@ import { noProgressVerdict } from '../../liveness/progress/index.js'
 import type { GuidedRequest, GuidedResult } from '../../random/guided/index.js'
 import type { PropertyFindings } from '../../random/sample/conclude.js'
 import { type Unexercised, withoutVacuousPasses } from '../unexercised/index.js'
-import type { Gap, LedgerFact, RunOrigin, RunSource, UndecidedFact, WitnessFact } from './facts.js'
+import type { Gap, LedgerFact, RunOrigin, RunSource, StallFact, UndecidedFact, WitnessFact } from './facts.js'
 
 function witnessOf({ name, kind }: AnyProperty, source: RunSource, origin: RunOrigin, threw?: string): WitnessFact {
   const verdict = PROPERTY_KINDS[kind].witnessVerdict
@@ -56,7 +56,7 @@ export function factsOfRuns(findings: PropertyFindings, terms = PROTOCOL_KIND.te
     const { run, stall, undecided, threw } = findings.of(name)
     if (run !== undefined) return [witnessOf(property, 'run', { run }, threw)]
     if (stall?.isProved) return [witnessOf(property, 'probe', { run: stall.run })]
-    const gap = stall && noProgressVerdict(property, stall.error)
+    const gap = stall && noProgressVerdict(property, stall.error, undecidedWaitOf(property, observed.diagnostics))
     return [
       ...(gap ? [{ type: 'stall', property: name, source: 'run', origin: { run: stall.run }, gap } as const] : []),
       ...undecidedFacts(property, undecided, observed),
@@ -127,10 +127,17 @@ export function factsOfGuidedSearch(
   properties: readonly AnyProperty[],
   { strategy, seed }: Pick<GuidedRequest, 'strategy' | 'seed'>,
   result: GuidedResult,
-): (WitnessFact | UndecidedFact)[] {
-  return properties.flatMap((property): (WitnessFact | UndecidedFact)[] => {
+): (WitnessFact | StallFact | UndecidedFact)[] {
+  const stallsOf = (property: AnyProperty): StallFact[] => {
+    if (result.wait === undefined || !isQuiescenceProperty(property)) return []
+    const { path, steps, reason } = result.wait
+    const [origin, gap] = [{ guided: { strategy, seed, steps } }, unknownVerdict('no-progress', reason)]
+    return [{ type: 'stall', property: property.name, source: 'guided', origin, path, gap }]
+  }
+  return properties.flatMap((property): (WitnessFact | StallFact | UndecidedFact)[] => {
     const finding = result.findings.find((each) => each.property === property.name)
-    if (finding === undefined) return undecidedFacts(property, result.undecided.get(property.name), result)
+    if (finding === undefined)
+      return [...stallsOf(property), ...undecidedFacts(property, result.undecided.get(property.name), result)]
     const { steps, path, threw } = finding
     return [{ ...witnessOf(property, 'guided', { guided: { strategy, seed, steps } }, threw), path }]
   })

@@ -19,7 +19,7 @@ const WITNESS_ORDER: readonly RunSource[] = [
   'shard',
 ]
 /** The stall of a search is a shortest one. */
-const STALL_ORDER: readonly RunSource[] = ['search', 'run', 'shard']
+const STALL_ORDER: readonly RunSource[] = ['search', 'run', 'guided', 'shard']
 /** A bug often makes a declaration false, which ends a search. The error of a run shows the bug itself. */
 const ERROR_ORDER: readonly (RunSource | undefined)[] = ['run', 'saved', 'guided', undefined]
 const COMPARISON_ORDER: readonly ComparisonFact['status'][] = ['lapsed', 'unknown', 'applies']

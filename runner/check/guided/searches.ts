@@ -109,7 +109,7 @@ export class GuidedSearches {
     const { ledger, work, diagnostics, inputs } = this.state
     const open = work.checked.filter(({ name }) => request.open.includes(name))
     for (const fact of factsOfGuidedSearch(open, request, result))
-      ledger.add(fact.type === 'witness' ? { ...fact, searchIndex: index } : fact)
+      ledger.add(fact.type === 'undecided' ? fact : { ...fact, searchIndex: index })
     diagnostics.merge(result.diagnostics)
     this.state.addFurtherBudgets(result.budgets)
     const addedSteps = this.progress.add(request, result)
