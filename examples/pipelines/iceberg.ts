@@ -34,7 +34,10 @@ export function worker({ call }: Context): void {
       })
       for (const { topic, partition, offset, value } of records) {
         const offsets = [{ topic, partition, offset: offset + 1 }]
-        await call('kafka', 'commit', { group: 'workers', offsets, produce: [{ topic: 'control', value }] })
+        const produce = [{ topic: 'control' as const, value }]
+        // A refused transaction leaves the position where it is, so without the seek this file would be lost.
+        if (!(await call('kafka', 'commit', { group: 'workers', offsets, produce })))
+          await call('kafka', 'seek', { group: 'workers', topic, partition, offset })
       }
     }
   }

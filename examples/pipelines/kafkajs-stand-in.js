@@ -31,7 +31,9 @@ const only = (api) => new Proxy(api, { get: (_, key) => (key in api || isProbe(k
 const bytesOf = (text) => (typeof text === 'string' ? Buffer.from(text) : null)
 const doNothing = async () => {}
 
-/** As with kafkajs's defaults, a request is sent again after a broken connection, so a record may be appended twice. */
+const nameOf = ({ topic, partition }) => `${topic}/${partition}`
+
+/** A consumer sends a request again after a broken connection. */
 const request = (method, fields) =>
   call('kafka', method, fields).catch((error) => (error.code ? request(method, fields) : Promise.reject(error)))
 
@@ -45,7 +47,8 @@ function createProducer(options) {
       for (const { key = null, value, partition, ...fields } of messages) {
         refuseOptions(fields)
         if (key !== null && partition === undefined) refuse('the partitioning by key')
-        await request('produce', { topic, partition, value: { key: key?.toString(), value: value?.toString() } })
+        // One failed call stands for all of kafkajs's attempts. The fault `duplication` is a retry that succeeds.
+        await call('kafka', 'produce', { topic, partition, value: { key: key?.toString(), value: value?.toString() } })
       }
     },
   })
@@ -56,6 +59,24 @@ function createConsumer({ groupId: group, ...options }) {
   const topics = []
   let reset
   let failureCount = 0
+  let isPolling = false
+  /** Set by a refused commit, after which kafkajs joins the group again. */
+  let isRejoining = false
+  /** By partition: its committed offset, as far as this consumer knows. */
+  const committed = new Map()
+
+  async function commit(offsets) {
+    const isAccepted = await request('commit', { group, offsets })
+    for (const each of isAccepted ? offsets : []) if (committed.has(nameOf(each))) committed.set(nameOf(each), each)
+    isRejoining ||= !isAccepted
+    return isAccepted
+  }
+
+  /** After a rejoin, even the partitions that a member keeps start at their committed offsets. */
+  async function rewind() {
+    // A poll that is under way may have lost the partition.
+    for (const position of [...committed.values()]) await request('seek', { group, ...position }).catch(doNothing)
+  }
 
   /** Returns the position after the last record that was handled. The next poll repeats one that failed. */
   async function handleBatch(records, eachMessage) {
@@ -65,6 +86,7 @@ function createConsumer({ groupId: group, ...options }) {
       try {
         await eachMessage(only({ topic, partition, message }))
       } catch (error) {
+        if (isRejoining) break
         if (FATAL_ERRORS.includes(error.name) || error.retriable === false || ++failureCount > RETRIES)
           refuse(`the crash of the consumer after ${error}`)
         await request('seek', { group, topic, partition, offset })
@@ -76,14 +98,22 @@ function createConsumer({ groupId: group, ...options }) {
   }
 
   async function consume(eachMessage, autoCommit) {
-    const nameOf = ({ topic, partition }) => `${topic}/${partition}`
     for (;;) {
-      const { records } = await request('poll', { group, topics, reset })
+      isPolling = true
+      const { lost, records } = await request('poll', { group, topics, reset })
+      isPolling = false
+      for (const each of lost) committed.delete(nameOf(each))
+      for (const { value, ...position } of records)
+        if (!committed.has(nameOf(position))) committed.set(nameOf(position), position)
+      // The log has no call to rejoin. A commit without offsets tells whether it has taken this consumer back.
+      if (isRejoining) isRejoining = lost.length === 0 && !(await commit([]))
       for (const name of new Set(records.map(nameOf))) {
+        if (isRejoining) break
         const batch = records.filter((record) => nameOf(record) === name)
         const handled = await handleBatch(batch, eachMessage)
-        if (autoCommit && handled) await request('commit', { group, offsets: [handled] })
+        if (autoCommit && handled && !isRejoining) await commit([handled])
       }
+      if (isRejoining) await rewind()
     }
   }
 
@@ -102,7 +132,9 @@ function createConsumer({ groupId: group, ...options }) {
     },
     async commitOffsets(given) {
       const offsets = given.map((each) => ({ ...each, offset: Number(each.offset) }))
-      if (!(await request('commit', { group, offsets }))) throw new Error('The coordinator is not aware of this member')
+      if (await commit(offsets)) return
+      if (isPolling) await rewind()
+      throw new Error('The coordinator is not aware of this member')
     },
   })
 }

@@ -46,6 +46,8 @@ type InputEvent =
       readonly locates?: boolean
       /** By role. Absent if there are none. */
       readonly servers?: Readonly<Record<string, ServerEndpoint>>
+      /** The roles that are partitioned logs. Absent if there are none. */
+      readonly logs?: readonly string[]
       /** Whether the search fires the timers of drivers like any others. */
       readonly driverTimers?: true
       /** The roles or nodes that outside names stand for. Absent if there are none. */
@@ -136,6 +138,20 @@ export interface WireTimer extends Located {
    * loop, so a timer of 1 ms may fire before or after it.
    */
   readonly kind?: 'pooled' | 'late-immediate'
+  /** Names the group and the log, if it is the timeout of a poll. That may come in any order with other timers. */
+  readonly poll?: string
+}
+
+/** How many polls in a row a log lets time out by itself. Later ones wait for a timer of their node. */
+export const PROMPT_TIMEOUTS_MAX = 2
+
+/** The message with which that timer ends a poll. */
+export const POLL_TIMEOUT = 'pollTimeout'
+
+export interface PollTimeout {
+  readonly group: string
+  /** The id of the poll. */
+  readonly call: string
 }
 
 /** The position of a send or a completion in its step. `disk` and `show` are absent if they already had their final value. */

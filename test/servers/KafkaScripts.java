@@ -151,12 +151,32 @@ public class KafkaScripts {
   void commitAsZombie(Member zombie, ConsumerGroupMetadata identity) throws Exception {
     zombie.stall();
     new Member().read(2);
+    transact(zombie, identity);
+  }
+
+  /** The offsets of a transaction are under way while a second member joins. */
+  void refusedTransaction() throws Exception {
+    createTopic(1, 2);
+    var a = new Member().read(2);
+    var identity = a.client.groupMetadata();
+    var b = new Member();
+    pollUntil(() -> a.client.groupMetadata().generationId() > identity.generationId(), a, b);
+    transact(a, identity);
+    produce(0);
+    boolean isEager = name.endsWith("eager");
+    pollUntil(() -> a.count + b.count >= (isEager ? 5 : 3), a, b);
+    if (isEager) return;
+    a.seek(0);
+    transact(a.read(3), a.client.groupMetadata());
+  }
+
+  void transact(Member member, ConsumerGroupMetadata identity) {
     try (var producer = beginTransaction()) {
       producer.sendOffsetsToTransaction(offsets(0, 2), identity);
       producer.commitTransaction();
-      note(zombie.id, "commit 0@2 accepted");
+      note(member.id, "commit 0@2 accepted");
     } catch (CommitFailedException error) {
-      note(zombie.id, "commit 0@2 refused");
+      note(member.id, "commit 0@2 refused");
     }
   }
 

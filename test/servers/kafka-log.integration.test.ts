@@ -37,11 +37,18 @@ const SCRIPTS: [script: string, protocols: string[], shows: RegExp, excludedBy?:
   ['autoCommit', ['eager', 'cooperative'], /b poll \+0(; b poll)? 0@1/],
   // On a busy machine, this client sometimes commits the batch that the same poll returns.
   ['autoCommit', ['kip848'], /b poll \+0(; b poll)? 0@[12]/],
-  ['commitOnClose', ONE, /b poll \+0(; b poll)? 0@2/, 'revocation callbacks'],
+  ['commitOnClose', ONE, /b poll \+0(; b poll)? 0@2/, 'commits on close'],
   ['latest', ALL, /a poll 0@2.*a poll 0@4/],
   ['pastTheEnd', ONE, /0@99 accepted.* 0@0/],
   ['seek', ONE, /refused.*accepted; a poll 0@1/],
   ['lateTransaction', ALL, /refused/],
+  ['refusedTransaction', ONE, /a poll -0.*a commit 0@2 refused/],
+  // The member loses nothing, reads on after its refused batch, and gets that again only by a seek.
+  [
+    'refusedTransaction',
+    ['cooperative', 'kip848'],
+    /0@1; b sub[^;]*; a commit 0@2 refused; [^;]*; a poll 0@2; a seek.*accepted$/,
+  ],
   ['openTransaction', ALL, /b poll 0@1$/],
   ['unfencedTransaction', ONE, /accepted/, FENCING],
   ['aborted', ONE, /0@0/, 'read_committed'],
@@ -51,6 +58,26 @@ const SCRIPTS: [script: string, protocols: string[], shows: RegExp, excludedBy?:
   ['noRetry', ONE, /failed; producer produce 0@2/],
   ['lostFetch', ONE, /a poll.* 0@0/],
 ]
+
+/** What the scripts and the acceptor leave out of every comparison, each with the part of an assumption that states it. */
+const SIMPLIFICATIONS = {
+  'a poll that returns nothing is not recorded': 'times out only polls with wait: false',
+  'the records and the notices of a poll are sorted': 'sorts each batch by partition',
+  'a commit inside a revocation counts as one before that poll': 'revocation callbacks',
+  'a poll that assigns and then revokes counts as two': 'revocation callbacks',
+  '`latest` asks for the position, which the client would otherwise look up later': 'applies reset at the assignment',
+  '`openTransaction` dates its commit from the sending of its offsets': 'commits a transaction in one step',
+}
+
+const ASSUMED = serviceGuarantees
+  .get(partitionedLog({ topic: [[], []] }, { newGroups: true }).definition)!
+  .map(({ text }) => text)
+  .join()
+
+test('the log states every exception that its comparison with Kafka makes', () => {
+  const clauses = [...Object.values(SIMPLIFICATIONS), ...SCRIPTS.flatMap(([, , , excludedBy]) => excludedBy ?? [])]
+  expect(clauses.filter((clause) => !ASSUMED.includes(clause))).toEqual([])
+})
 
 /** Breaks a connection in place of the first reply to, or fetch of, each marked value. Returns the marks that it has met. */
 async function startProxy(port: number, brokerPort: number): Promise<ReadonlySet<string>> {
@@ -92,13 +119,11 @@ test('the log can do what Kafka does', { tags: ['long'], timeout: 900_000 }, asy
   const transcripts = (await runProgram(java, [...args, address, ...cases.map(({ name }) => name)])).split('\n')
   expect(transcripts).toHaveLength(cases.length)
 
-  const assumed = serviceGuarantees.get(partitionedLog({ topic: [[]] }).definition)!.map(({ text }) => text)
   for (const [i, { name, shows, excludedBy }] of cases.entries()) {
     const transcript = transcripts[i]!
     const impossible = findImpossibleObservation(transcript)
     expect.soft(transcript, name).toMatch(shows)
     expect.soft(impossible !== undefined, `${name}: ${impossible} in ${transcript}`).toBe(excludedBy !== undefined)
-    if (excludedBy !== undefined) expect.soft(assumed.join(), name).toContain(excludedBy)
   }
   expect(marks.size).toBe(4)
 })

@@ -1,4 +1,4 @@
-/** What Kafka never does, the log must not do either: it would blame a correct design. */
+/** What Kafka never does, the log must not do either: it would blame a correct design. And the other way round. */
 import { expect, test } from 'vitest'
 import { findImpossibleObservation } from './log-acceptor.js'
 
@@ -22,4 +22,11 @@ test.each([
   ['commit the batch in hand before the next poll', 'a subscribe earliest true; a poll +0 0@0; a end; b poll +0 0@1'],
 ])('the log does not %s', (_, observations) => {
   expect(findImpossibleObservation(`${START}; ${observations}`)).toBe(observations.split('; ').at(-1))
+})
+
+test.each([
+  ['assign a partition before it returns the records', 'a poll +0; a poll 0@0 0@1'],
+  ['refuse a member that then reads on', 'a poll +0 0@0; a commit 0@1 refused; a poll 0@1; a commit 0@2 accepted'],
+])('the log can %s', (_, observations) => {
+  expect(findImpossibleObservation(`${START}; ${observations}`)).toBeUndefined()
 })

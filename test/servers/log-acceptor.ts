@@ -110,11 +110,8 @@ class LogAcceptor {
       if (reply === undefined) return []
       const { lost, assigned, records } = reply.value as unknown as PollResult
       const notices = [...lost.map((each) => `-${each.partition}`), ...assigned.map((each) => `+${each.partition}`)]
-      if ([...notices, ...records.map((each) => `${each.partition}@${each.offset}`)].join(' ') === observed)
-        return [after]
-      // The log states that a waiting poll never times out. Where a real notice came before the first fetch, the record is put back.
-      if (notices.join(' ') !== observed || records.length !== 1) return []
-      return this.call(after, client, 'seek', { group, ...records[0] }).map((each) => each.log)
+      const positions = records.map((each) => `${each.partition}@${each.offset}`)
+      return [...notices, ...positions].join(' ') === observed ? [after] : []
     })
   }
 }

@@ -22,9 +22,9 @@ export function simulateSource(source: string, options: Omit<ErasedOptions, 'nam
 }
 
 /** Searches all states for the given properties and the built-in ones. */
-export function searchSimulation(protocol: AnyProtocol, given: readonly AnyProperty[] = []) {
+export function searchSimulation(protocol: AnyProtocol, given: readonly AnyProperty[] = [], states = 50_000) {
   const { properties } = suite(protocol as never, given as never)
-  const search = searchOf(protocol, properties, { untilDecided: true, limits: { states: 50_000 } })
+  const search = searchOf(protocol, properties, { untilDecided: true, limits: { states } })
   const report = search.run(() => undefined)
   const verdicts = properties.map((property) => exhaustVerdictOf(property, report, null, undefined))
   const violated = verdicts.filter(({ verdict, length }) => verdict === 'invalid' && length !== undefined)

@@ -6,18 +6,19 @@
  * While an operation is pending, idle timers mean a hang, so the programs must also be in a cycle.
  */
 import { is } from 'immutable'
+import type { ModelWarning } from '../../../kernel/guards/index.js'
 import { Choice, type ErasedEffect, type RestingNode, type Transition } from '../../../kernel/index.js'
 import { isServerState, SERVER_TIMER } from '../servers/server-transition.js'
 import { hasSameContents } from '../services/key-value-store.js'
+import { isLogState, withoutPolls } from '../services/log/state.js'
 import type { WireTimer } from '../wire.js'
 import { isChosen, withBranches } from './choices.js'
 import { hasRepeatingReads } from './cycle-detector.js'
+import { dueTimersOf } from './due-timers.js'
 import { isProgramState, type ProgramState, pendingOperationsOf } from './node-state.js'
 import { NodeTransition, type ProgramRole, probeTimes } from './node-transition.js'
-import type { LoadedProgram, NodeContext } from './program.js'
+import { HANG_FACTOR, type LoadedProgram, type NodeContext } from './program.js'
 
-/** The probe runs longer while an operation is pending, to see the end of a bounded wait. */
-const HANG_FACTOR = 20
 /** More deliveries after one timer count as activity. */
 const DELIVERIES_MAX = 200
 /** After this many in one round, the remaining timers fire late, so that a fast poll cannot hide a distant deadline. */
@@ -34,22 +35,19 @@ export function areTimersIdle(
   program: LoadedProgram,
   roles: ReadonlyMap<string, ProgramRole>,
   nodes: readonly RestingNode[],
-  rounds: number,
+  onUndecided?: (wait: ModelWarning) => void,
 ): boolean {
+  const rounds = program.idleRounds
   const [awaited] = nodes.flatMap(({ id, state }) =>
     isProgramState(state) ? pendingOperationsOf(state).map(([, { method }]) => `${method} at ${id}`) : [],
   )
   const total = rounds * (awaited === undefined ? 1 : HANG_FACTOR)
   const probe = new IdleProbe(program, roles, nodes)
-  const outcome = probe.runRounds(total)
+  const outcome = awaited === undefined && onlyRepeatPolls(program, roles, nodes) ? 'idle' : probe.runRounds(total)
   if (outcome !== 'idle') return outcome === 'stopped'
   if (awaited !== undefined && !probe.isInCycle()) {
-    program.note(
-      'undecided-wait',
-      awaited,
-      () =>
-        `the operation ${awaited} still waits after ${total} rounds of timers, but the program keeps counting or reading the clock, so it may yet end; if the wait is bounded, raise the option idleRounds (${HANG_FACTOR} rounds each)`,
-    )
+    const message = `the operation ${awaited} still waits after ${total} rounds of timers, but the program keeps counting or reading the clock, so it may yet end; if the wait is bounded, raise the option idleRounds (${HANG_FACTOR} rounds each)`
+    onUndecided?.(program.draftNote('undecided-wait', message))
     return false
   }
   program.note(
@@ -61,18 +59,51 @@ export function areTimersIdle(
   return true
 }
 
+/** Whether a search would fire a timer of the node, now or later. It holds back the timeout of a poll that only repeats. */
+function hasLiveTimer(program: LoadedProgram, roles: ReadonlyMap<string, ProgramRole>, node: RestingNode): boolean {
+  const { role, state, isUp, now } = node
+  if (!isUp || !isProgramState(state)) return false
+  const context = node.context as NodeContext
+  const { timers } = program.stepOf(state.step, context)
+  return (
+    timers.some(({ poll }) => poll === undefined) || dueTimersOf(roles.get(role)!, state, context, { now }).length > 0
+  )
+}
+
+/** Without a clock, other timers or a server, the probe would only repeat the look-ahead that has held these polls back. */
+const onlyRepeatPolls = (
+  program: LoadedProgram,
+  roles: ReadonlyMap<string, ProgramRole>,
+  nodes: readonly RestingNode[],
+): boolean =>
+  program.logs.size > 0 &&
+  program.clockOf === undefined &&
+  program.servers.size === 0 &&
+  !nodes.some((node) => hasLiveTimer(program, roles, node))
+
 export function describeBusyTimers(
   program: LoadedProgram,
   roles: ReadonlyMap<string, ProgramRole>,
   nodes: readonly RestingNode[],
-  rounds: number,
 ): string | undefined {
   const probe = new IdleProbe(program, roles, nodes)
-  if (probe.runRounds(rounds) !== 'active') return undefined
+  if (probe.runRounds(program.idleRounds) !== 'active') return undefined
   const changed = probe.changedNodes().map((id) => `the state of ${id}`)
   const effect =
     changed.length > 0 ? `keeps changing ${changed.join(' and ')}` : 'ends an operation, or keeps sending messages'
   return `${probe.lastTimer} is not idle: it ${effect}`
+}
+
+/** Whether idle timers keep firing in a search. */
+export function hasPeriodicTimers(
+  program: LoadedProgram,
+  roles: ReadonlyMap<string, ProgramRole>,
+  nodes: readonly RestingNode[],
+): boolean {
+  return (
+    nodes.some((node) => hasLiveTimer(program, roles, node)) &&
+    new IdleProbe(program, roles, nodes).runRounds(program.idleRounds) === 'idle'
+  )
 }
 
 /**
@@ -83,10 +114,9 @@ export function countIdleSteps(
   program: LoadedProgram,
   roles: ReadonlyMap<string, ProgramRole>,
   nodes: readonly RestingNode[],
-  rounds: number,
 ): number {
   const probe = new IdleProbe(program, roles, nodes)
-  probe.runRounds(rounds)
+  probe.runRounds(program.idleRounds)
   const sandboxes = new Set(Array.from(roles.values(), ({ sandbox }) => sandbox))
   const codeLength = [...sandboxes].reduce((sum, { bundle }) => sum + bundle.code.length, 0)
   return probe.usesServer ? probe.stepCount + Math.floor(codeLength / CODE_PER_STEP) : 0
@@ -167,9 +197,9 @@ export class IdleProbe {
   }
 
   /** Fires a timer if it is still pending, and delivers what follows from it. Returns whether nothing visible changed. */
-  protected fire(node: RestingNode, { id, delayMs, dueTick = 0 }: WireTimer): boolean {
+  protected fire(node: RestingNode, { id, delayMs, dueTick = 0, poll }: WireTimer): boolean {
     if (!this.timersOf(node).some((timer) => timer.id === id)) return true
-    this.lastTimer = `the timer of ${delayMs} ms at ${node.id}`
+    this.lastTimer = `${poll === undefined ? `the timer of ${delayMs} ms` : 'the timeout of a poll'} at ${node.id}`
     this.advance = Math.max(this.advance, dueTick - node.now)
     const transition = new NodeTransition(
       this.roles.get(node.role)!,
@@ -285,6 +315,7 @@ export class IdleProbe {
 function looksSame(before: unknown, after: unknown, isPunctual: boolean): boolean {
   if (isPunctual && hasSameContents(before, after)) return true
   if (isServerState(before) && isServerState(after)) return is(before.data, after.data)
+  if (isLogState(before) && isLogState(after)) return before === after || is(withoutPolls(before), withoutPolls(after))
   if (!isProgramState(before) || !isProgramState(after)) return is(before, after)
   return is(before.disk, after.disk) && is(before.show, after.show) && before.uncaught === after.uncaught
 }

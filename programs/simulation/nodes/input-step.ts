@@ -35,7 +35,7 @@ export interface InputFacts {
 
 const NONE: readonly never[] = []
 
-const isOrdered = ({ kind }: WireTimer): boolean => kind !== 'pooled'
+const isOrdered = ({ kind, poll }: WireTimer): boolean => kind !== 'pooled' && poll === undefined
 
 const isPrompt = ({ delayMs }: WireTimer): boolean => delayMs === 0
 
@@ -121,7 +121,8 @@ export class InputStep {
       return timers.filter((each) => !isOrdered(each) || this.order.mayFire(each.id))
     const first = timers.find(isOrdered)
     const immediate = timers.find((each) => isOrdered(each) && isPrompt(each))
-    const rival = first?.kind === 'late-immediate' ? timers.find(({ delayMs }) => delayMs > 0) : undefined
+    const rival =
+      first?.kind === 'late-immediate' ? timers.find((each) => isOrdered(each) && !isPrompt(each)) : undefined
     return timers.filter(
       (each) => !isOrdered(each) || each === first || each === immediate || (each === rival && each.delayMs === 1),
     )

@@ -2,7 +2,7 @@
 import { SandboxError } from '../sandbox/errors.js'
 import type { Sandbox } from '../sandbox/sandbox.js'
 import { findRequestProblem, isClientSideMethod } from '../services/log/requests.js'
-import type { WireRequest } from '../wire.js'
+import { POLL_TIMEOUT, type WireRequest } from '../wire.js'
 import type { InputStep } from './input-step.js'
 import { type LoadedProgram, type NodeContext, roleOfNode } from './program.js'
 import { SourceLocator } from './source-locator.js'
@@ -32,7 +32,7 @@ export function expectValidLogCall(
 ): void {
   const { to, method } = request
   const topics = topicsAt(program, to, context)
-  if (topics === undefined) return
+  if (topics === undefined || (method === POLL_TIMEOUT && request.id === undefined)) return
   const polls = method === 'poll' ? requestsUpTo(step).filter((each) => each.to === to && each.method === method) : []
   const earlierPolls = polls
     .slice(0, polls.indexOf(request))

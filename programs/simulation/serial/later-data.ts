@@ -95,7 +95,8 @@ function findProgress(before: StoredData, after: StoredData): string | undefined
 
 /** @throws UndecidedComparison if the timers never stop changing the data */
 export function readCourse(reader: StoredDataReader, nodes: readonly RestingNode[], now: StoredData): DataCourse {
-  const { program, idleRounds } = reader.programs
+  const { program } = reader.programs
+  const { idleRounds } = program
   const hasTimers = nodes.some((node) => reader.inputsOf(node).at(-1)?.timers.length)
   if (program.servers.size === 0 || !hasTimers) return { now, stages: [], settled: now, final: now }
   const probe = new DataProbe(reader, nodes, now)

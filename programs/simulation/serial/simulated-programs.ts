@@ -6,7 +6,6 @@ import type { LoadedProgram } from '../nodes/program.js'
 export interface SimulatedPrograms {
   readonly program: LoadedProgram
   readonly roles: ReadonlyMap<string, ProgramRole>
-  readonly idleRounds: number
 }
 
 export const simulatedPrograms = new WeakMap<ProtocolRuntime, SimulatedPrograms>()

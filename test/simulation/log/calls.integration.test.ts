@@ -1,13 +1,15 @@
 /** What a program gets from each call of a log, in all reachable states. */
 import { expect, test } from 'vitest'
-import { type AnyView, System } from '../../../kernel/index.js'
+import { type AnyView, System, viewOf } from '../../../kernel/index.js'
 import { partitionedLog } from '../../../programs/simulation/index.js'
-import { fieldIn, observedValues, simulateSource } from '../inline-program.js'
+import type { LogState } from '../../../programs/simulation/services/log/state.js'
+import { fieldIn, observedValues, reachableStates, simulateSource } from '../inline-program.js'
 
 /** `body` is on line 2. */
 const programOf = (body: string) => `export function app({ call, send, show }) {
   const run = async () => { ${body} }
   const poll = (options) => call('kafka', 'poll', { group: 'g', topics: ['t'], ...options })
+  const read = async () => { for (;;) { const batch = await poll(); if (batch.records.length > 0) return batch } }
   const commit = (offset) => call('kafka', 'commit', { group: 'g', offsets: [{ topic: 't', partition: 0, offset }] })
   const text = ({ records }) => records.map(({ offset, value }) => offset + ':' + value).join(' ')
   run().then((result) => { show.result = result })
@@ -25,11 +27,11 @@ const resultsOf = (...args: Parameters<typeof protocolOf>) =>
 
 test('a batch is any prefix of each partition, up to max, with gaps and null values', () => {
   const batches = resultsOf('return text(await poll({ max: 2 }))', [['a', undefined, null], ['b']])
-  expect(batches).toEqual(['0:a', '0:a 0:b', '0:a 2:null', '0:b'])
+  expect(batches).toEqual(['', '0:a', '0:a 0:b', '0:a 2:null', '0:b'])
 })
 
 test('a value keeps its type', () => {
-  expect(resultsOf('return (await poll()).records[0].value.at.getTime()', [[{ at: new Date(5) }]])).toEqual(['5'])
+  expect(resultsOf('return (await read()).records[0].value.at.getTime()', [[{ at: new Date(5) }]])).toEqual(['5'])
 })
 
 test('two consumers share the partitions without an eviction', () => {
@@ -40,7 +42,7 @@ test('two consumers share the partitions without an eviction', () => {
 })
 
 test('no fault of the network strikes a poll or a seek', () => {
-  const body = `await poll(); await call('kafka', 'seek', { group: 'g', topic: 't', partition: 0, offset: 0 })
+  const body = `await read(); await call('kafka', 'seek', { group: 'g', topic: 't', partition: 0, offset: 0 })
     return text(await poll())`
   const protocol = protocolOf(body, [['a']], { loss: 1, duplication: 1, callFailure: 1 })
   const atRest = (view: AnyView) => {
@@ -57,8 +59,24 @@ test('a produce goes to any partition, and may be repeated or fail', () => {
 })
 
 test('a commit from before an eviction is refused, even if it arrives after the consumer has rejoined', () => {
-  const body = 'await poll(); const late = commit(1); return [text(await poll()), await late].join()'
-  expect(resultsOf(body, [['a']], { eviction: 1 })).toEqual([',true', '0:a,false'])
+  const body = 'await read(); const late = commit(1); return [text(await read()), await late].join()'
+  expect(resultsOf(body, [['a']], { eviction: 1 })).toEqual(['0:a,false'])
+})
+
+test.each([
+  ['a refused commit', 'await commit(0)'],
+  ['several refused commits', 'await commit(0); await commit(0); await commit(0)'],
+  ['a seek back', "await call('kafka', 'seek', { group: 'g', topic: 't', partition: 0, offset: 0 })"],
+])('a zombie reads on at most once after %s', (_, setback) => {
+  const body = `for (let polls = 1; polls <= 4; polls++) {
+    if ((await poll({ max: 1 })).lost.length > 0) return 'lost'
+    ${setback} }`
+  const system = new System(protocolOf(body, [[...'abcd']], { eviction: 1 }))
+  const setbacks = reachableStates(system).flatMap((state) => {
+    const { members } = viewOf(system, state).stateOf('kafka') as LogState
+    return [...members.values()].flatMap((member) => (member.isEvicted && !member.poll ? member.setbacks : []))
+  })
+  expect(new Set(setbacks)).toEqual(new Set([0, 1]))
 })
 
 test('the start-up leaves polls to the search', () => {
@@ -66,7 +84,11 @@ test('the start-up leaves polls to the search', () => {
   const poll = "call('kafka', 'poll', { group: 'g', topics: ['t'] })"
   const background = `export async function app({ call, show }) {
     ${poll}.then(({ records }) => { show.size = records.length }); await new Promise(setImmediate) }`
-  expect(observedValues(simulateSource(background, options), (view) => fieldIn(view, 'app').size)).toEqual(['1', '2'])
+  expect(observedValues(simulateSource(background, options), (view) => fieldIn(view, 'app').size)).toEqual([
+    '0',
+    '1',
+    '2',
+  ])
   expect(() => simulateSource(`export async function app({ call }) { await ${poll} }`, options)).toThrow(
     /answers no poll during the start-up.*void run\(\)/,
   )

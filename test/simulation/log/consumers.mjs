@@ -22,6 +22,11 @@ export function task({ call: callOnce, config }) {
     await commit(records.at(-1))
   }
 
+  const transact = (record) => commit(record, [{ topic: 'output', value: record.value }])
+  const rewind = ({ topic, partition, offset }) => call('kafka', 'seek', { group, topic, partition, offset })
+  /** Returns whether the transaction was accepted. */
+  const transactOrRewind = async (record) => (await transact(record)) || void (await rewind(record))
+
   let wasRefused = false
   let buffer = []
   const handlers = {
@@ -29,7 +34,17 @@ export function task({ call: callOnce, config }) {
     upsert: writeAndCommit('upsert'),
     upsertOnly: upsert,
     keyByOffset: (records) => upsert([...new Map(records.map((record) => [record.offset, record])).values()]),
-    transact: ([record]) => commit(record, [{ topic: 'output', value: record.value }]),
+    transact: ([record]) => transactOrRewind(record),
+    ignoreRefusal: ([record]) => transact(record),
+    retryRefusal: async ([record]) => (await transact(record)) || transact(record),
+    async rewindOnce([record]) {
+      wasRefused = !(await (wasRefused ? transact(record) : transactOrRewind(record)))
+    },
+    async rewindToLastRefusal(records) {
+      let refused
+      for (const record of records) refused = (await transact(record)) ? undefined : (refused ?? record)
+      if (refused !== undefined) await rewind(refused)
+    },
     async upsertPairs(records) {
       if (buffer.push(...records) === 2) await upsert(buffer.splice(0))
     },
@@ -47,7 +62,7 @@ export function task({ call: callOnce, config }) {
       const { lost, records } = await call('kafka', 'poll', { group, topics: ['input'], wait, ...config.poll })
       if (lost.length > 0) [wasRefused, buffer] = [false, []]
       if (records.length > 0) await handlers[config.handler](records)
-      else if (!wait) for (const record of buffer.splice(0)) await handlers.transact([record])
+      else if (!wait) for (const record of buffer.splice(0)) if (!(await transactOrRewind(record))) break
     }
   }
   void run()

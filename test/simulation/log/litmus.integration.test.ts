@@ -33,11 +33,16 @@ const RESTART = { crash: 1, restart: 1 }
 
 test.each<[string, Litmus, string[]]>([
   ['lone', { handler: 'append' }, ['no duplicates']],
-  ['unaware', { handler: 'expectRejoin', poll: { max: 1 }, tasks: 2 }, ['no error is uncaught']],
+  ['unaware', { handler: 'expectRejoin', poll: { max: 1 }, tasks: 2 }, ['no loss', 'no error is uncaught']],
   ['librdkafka', { handler: 'upsertOnly', poll: { autoCommit: 'on-delivery' }, faults: RESTART }, ['no loss']],
-  ['mixed', { handler: 'keyByOffset', input: [['a'], ['b']] }, ['no loss']],
+  ['mixed', { handler: 'keyByOffset', input: [['a'], ['b']], faults: { eviction: 0 } }, ['no loss']],
   ['java', { handler: 'upsertOnly', poll: { autoCommit: 'next-poll' }, faults: RESTART }, []],
   ['transact', { handler: 'transact', poll: { max: 1 }, tasks: 2 }, []],
+  ['reading on after a refusal', { handler: 'ignoreRefusal', poll: { max: 1 } }, ['no loss']],
+  ['sending a refused transaction again', { handler: 'retryRefusal', poll: { max: 1 } }, ['no loss']],
+  ['taking a second refusal for an eviction', { handler: 'rewindOnce', poll: { max: 1 } }, ['no loss']],
+  ['forgetting a refusal after an accepted commit', { handler: 'rewindToLastRefusal' }, ['no loss']],
+  ['reading on, without an eviction', { handler: 'ignoreRefusal', poll: { max: 1 }, faults: { eviction: 0 } }, []],
   ['gone', { handler: 'upsert', tasks: 2, faults: { crash: 1 } }, []],
   ['flaky', { handler: 'upsert', faults: { callFailure: 1 } }, []],
   ['repeated', { handler: 'transact', poll: { max: 1 }, faults: { duplication: 1 } }, []],
@@ -47,7 +52,7 @@ test.each<[string, Litmus, string[]]>([
   ['lone, without an eviction', { handler: 'append', faults: { eviction: 0 } }, []],
   ['gone, without an eviction', { handler: 'upsert', tasks: 2, faults: { crash: 1, eviction: 0 } }, []],
 ])('%s', (_, litmus, violated) => {
-  const { verdicts, isComplete } = searchSimulation(protocolOf(litmus), PROPERTIES)
+  const { verdicts, isComplete } = searchSimulation(protocolOf(litmus), PROPERTIES, 500_000)
   expect(isComplete).toBe(true)
   expect(Object.entries(verdicts).filter(([, verdict]) => verdict !== 'valid')).toEqual(
     violated.map((name) => [name, 'invalid']),

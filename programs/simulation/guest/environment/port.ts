@@ -9,6 +9,8 @@ export interface TimerRequest {
   readonly repeats: boolean
   /** Work of the thread pool, which takes any time. Its delay is 0. */
   readonly isPooled?: true | undefined
+  /** See `WireTimer`. */
+  readonly poll?: string
 }
 
 export interface ServerNode extends ServerEndpoint {

@@ -72,8 +72,15 @@ export class TimerQueue {
     }
   }
 
-  private describe({ id, dueMs, request: { delayMs }, origin, kind }: PendingTimer): WireTimer {
+  private describe({ id, dueMs, request: { delayMs, poll }, origin, kind }: PendingTimer): WireTimer {
     const dueTick = this.clock.tickAt(dueMs)
-    return { id, delayMs, ...(dueTick !== undefined && { dueTick }), ...(kind && { kind }), ...origin }
+    return {
+      id,
+      delayMs,
+      ...(dueTick !== undefined && { dueTick }),
+      ...(kind && { kind }),
+      ...(poll && { poll }),
+      ...origin,
+    }
   }
 }

@@ -43,7 +43,36 @@ export function withAutoCommit(
 export function acceptsCommit(log: LogState, group: string, node: string, callNumber: number): boolean {
   const member = log.members.get(keyInGroup(group, node))
   if (member === undefined) return currentMembersOf(log, group).length === 0
-  return !member.isEvicted && callNumber > member.rejoinedAt
+  return !member.isEvicted && !member.isStale && callNumber > member.rejoinedAt
+}
+
+/**
+ * A real client learns of an eviction or a rebalance within a heartbeat. Without a limit, a consumer that rightly repeats
+ * a refused batch would have endless states. Polls are counted, because one batch may have any number of commits.
+ */
+export const SETBACKS_MAX = 2
+
+/** The member once it knows the present generation of its group. */
+export const caughtUp = (member: GroupMember): GroupMember =>
+  member.merge({ isEvicted: false, isStale: false, isSetBack: false, setbacks: 0 })
+
+/** Call it when a poll arrives. An eviction ends only in the answer, which must report the loss. */
+export function withSetbackCounted(member: GroupMember): GroupMember {
+  if (!member.isSetBack) return member
+  const setbacks = member.setbacks + 1
+  return member.isStale && setbacks === SETBACKS_MAX ? caughtUp(member) : member.merge({ isSetBack: false, setbacks })
+}
+
+/** What may become of a caller whose commit is refused. A rebalance can end at any time, also between two polls. */
+export function refusalsOf(log: LogState, group: string, node: string): (readonly [label: string, LogState])[] {
+  const member = log.members.get(keyInGroup(group, node))
+  if (!member?.isEvicted && !member?.isStale) return [['refused', log]]
+  const setBack = withMember(log, member.set('isSetBack', true))
+  if (member.isEvicted) return [['refused', setBack]]
+  return [
+    ['the rebalance then ends', withMember(log, caughtUp(member))],
+    ['the rebalance goes on', setBack],
+  ]
 }
 
 /** Removes what is left of a node's lives before this one, which frees their partitions. */
@@ -55,7 +84,7 @@ export function withLife(log: LogState, node: string, life: number): LogState {
 
 export const isEvictable = ({ isEvicted, positions }: GroupMember): boolean => !isEvicted && positions.size > 0
 
-/** A member is removed without being told, or else a cooperative rebalance moves just one of its partitions. */
+/** A member is removed without being told, or else a cooperative rebalance moves one of its partitions, or none. */
 export function evictionsOf(log: LogState): (readonly [label: string, LogState])[] {
   return sortedMembersOf(log)
     .filter(isEvictable)
@@ -63,12 +92,15 @@ export function evictionsOf(log: LogState): (readonly [label: string, LogState])
       const { node, group, revoked } = member
       const kept = heldPartitionsOf(member).filter((name) => !revoked.has(name))
       const movable = kept.length > 1 && currentMembersOf(log, group).length > 1 ? kept : []
+      const evicted = caughtUp(member).set('isEvicted', true).remove('revoked')
+      const rebalance = `rebalances the group ${group}; ${node} keeps its partitions, but its next commit is refused`
       return [
-        [`evicts ${node} from the group ${group}`, withMember(log, member.set('isEvicted', true).remove('revoked'))],
+        [`evicts ${node} from the group ${group}`, withMember(log, evicted)],
         ...movable.map((name) => {
           const after = withMember(log, member.set('revoked', revoked.add(name)))
           return [`revokes ${name} from ${node} in the group ${group}`, after] as const
         }),
+        ...(member.isStale ? [] : [[rebalance, withMember(log, member.set('isStale', true))] as const]),
       ]
     })
 }

@@ -61,10 +61,16 @@ function guaranteesOf({ contents }: LogState, newGroups: boolean) {
     { text: 'keeps every record', methods: ['poll', 'produce'] },
     { text: 'hides aborted ones (read_committed)', methods: ['poll'] },
     ...(hasGaps ? [] : [{ text: 'has no offset gaps in its input', methods: ['poll'] }]),
-    ...(newGroups ? [] : [{ text: 'starts groups at offset 0', methods: ['poll'] }]),
-    { text: 'times out only polls with wait: false (at most twice in a row)', methods: ['poll'] },
-    { text: 'has no revocation callbacks', methods: ['poll'] },
+    { text: newGroups ? 'applies reset at the assignment' : 'starts groups at offset 0', methods: ['poll'] },
+    ...(contents.size > 1 ? [{ text: 'sorts each batch by partition', methods: ['poll'] }] : []),
+    { text: 'times out only polls with wait: false', methods: ['poll'] },
+    { text: 'has no revocation callbacks or commits on close', methods: ['poll'] },
+    { text: 'commits a transaction in one step', methods: ['commit'] },
     { text: 'refuses every commit or transaction of an evicted consumer', methods: ['commit'] },
+    {
+      text: 'ends an eviction or a rebalance by the second poll that follows a refused commit or a seek back',
+      methods: ['commit', 'seek'],
+    },
   ]
 }
 

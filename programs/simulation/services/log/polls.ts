@@ -3,7 +3,8 @@
  * has stopped polling, and it never stays free while a member waits.
  */
 import type { Encoded } from '../../guest/environment/codec.js'
-import { freePartitionsFor, withAutoCommit, withCommitted } from './groups.js'
+import { PROMPT_TIMEOUTS_MAX } from '../../wire.js'
+import { caughtUp, freePartitionsFor, SETBACKS_MAX, withAutoCommit, withCommitted } from './groups.js'
 import {
   endOffsetOf,
   expandOptions,
@@ -68,8 +69,11 @@ function noticeOptions(draft: Draft): Draft[] {
   const { member } = draft
   if (member.revoked.size > 0) return [lose(draft, [...member.revoked].sort(), member.remove('revoked'))]
   if (!member.isEvicted) return [draft]
-  const rejoined = member.merge({ isEvicted: false, rejoinedAt: parseCallId(member.poll!).number })
-  return [lose(draft, heldPartitionsOf(member), rejoined), { ...draft, phrases: ['has not noticed its eviction'] }]
+  const rejoined = caughtUp(member).set('rejoinedAt', parseCallId(member.poll!).number)
+  const noticed = lose(draft, heldPartitionsOf(member), rejoined)
+  return member.setbacks >= SETBACKS_MAX
+    ? [noticed]
+    : [noticed, { ...draft, phrases: ['has not noticed its eviction'] }]
 }
 
 function assignmentOptions(draft: Draft, name: string, { newGroups, hasRivals }: PollSettings): Draft[] {
@@ -119,18 +123,19 @@ function finishAnswer({ log, member, lost, assigned, records, phrases }: Draft, 
 }
 
 export const timeoutOfPoll = (log: LogState, member: GroupMember): PollAnswer =>
-  finishAnswer({ log, member, lost: [], assigned: [], records: [], phrases: ['times out'] }, member.timeouts + 1)
+  finishAnswer(
+    { log, member, lost: [], assigned: [], records: [], phrases: ['times out'] },
+    Math.min(PROMPT_TIMEOUTS_MAX, member.timeouts + 1),
+  )
 
-/** Empty if the poll has to wait. An answer lacks records only if the member has none to read. */
+/** Empty if the poll has to wait. A change of the assignment may come before the records that are there to read. */
 export function answersToPoll(log: LogState, member: GroupMember, settings: PollSettings): PollAnswer[] {
-  const isComplete = (draft: Draft): boolean =>
-    draft.records.length > 0 || (draft.lost.length + draft.assigned.length > 0 && !hasUnread(log, draft.member))
   return noticeOptions({ log, member, lost: [], assigned: [], records: [], phrases: [] })
     .flatMap((draft) => {
       const free = draft.member.isEvicted ? [] : freePartitionsFor(draft.log, draft.member)
       return expandOptions(draft, free, (each, name) => assignmentOptions(each, name, settings))
     })
     .flatMap((draft) => expandOptions(draft, heldPartitionsOf(draft.member), prefixOptions))
-    .filter(isComplete)
+    .filter(({ lost, assigned, records }) => lost.length + assigned.length + records.length > 0)
     .map((draft) => finishAnswer(draft))
 }

@@ -5,8 +5,18 @@ import { decodeValue, encodeValue } from '../../guest/environment/codec.js'
 import { argumentsOf, type CallMessage, isReplyMessage, replyMessageOf } from '../../nodes/messages.js'
 import type { NodeContext } from '../../nodes/program.js'
 import { encodedError } from '../../nodes/values.js'
+import { POLL_TIMEOUT, type PollTimeout, PROMPT_TIMEOUTS_MAX } from '../../wire.js'
 import { anyOf, replyTo, type ServiceCall } from '../service.js'
-import { acceptsCommit, evictionsOf, isEvictable, withAutoCommit, withCommitted, withLife } from './groups.js'
+import {
+  acceptsCommit,
+  evictionsOf,
+  isEvictable,
+  refusalsOf,
+  withAutoCommit,
+  withCommitted,
+  withLife,
+  withSetbackCounted,
+} from './groups.js'
 import { answersToPoll, hasAnswerablePoll, type PollSettings, positionInRange, timeoutOfPoll } from './polls.js'
 import { isClientSideMethod, isRepeatableMethod } from './requests.js'
 import {
@@ -44,21 +54,31 @@ function pollOptions(log: LogState, member: GroupMember, settings: PollSettings,
   )
 }
 
-/** Without a limit, a loop that never waits would never come to rest, and `finally` would not be judged. */
-const CONSECUTIVE_TIMEOUTS_MAX = 2
-
 const poll: Method<PollRequest> = (log, { from: node, id }, request, settings) => {
   const { group, topics, reset = 'latest', max = null, autoCommit = false, wait = true } = request
   const known = log.members.get(keyInGroup(group, node)) ?? GroupMember({ group, node, topics: ImmutableSet(topics) })
-  const polling = known.merge({ reset, max, autoCommit, poll: id! })
+  const polling = withSetbackCounted(known).merge({ reset, max, autoCommit, poll: id! })
   const positions = polling.positions.map((offset, name) => positionInRange(log, polling, name, offset))
   const member = polling.set('positions', positions)
   const waiting = withAutoCommit(withMember(log, member), member)
-  const mayTimeOut = !wait && member.timeouts < CONSECUTIVE_TIMEOUTS_MAX
+  // Later timeouts are timers of the consumer, so that a loop which never waits can come to rest.
+  const mayTimeOut = !wait && (member.timeouts < PROMPT_TIMEOUTS_MAX || parseCallId(id!).number <= member.timedOutAt)
   // A rebalance can fall between the automatic commit of a poll and its answer, so these are separate steps.
   const commitsFirst = !mayTimeOut && !waiting.autoCommits.equals(log.autoCommits)
   const options = commitsFirst ? [] : pollOptions(waiting, member, settings, mayTimeOut)
   return options.length === 0 ? new Transition(waiting, []) : new Choice(options)
+}
+
+/** `call` is the poll that the consumer's timer ends. */
+const timeOut: Method<PollTimeout> = (log, call, { group }) => {
+  const member = log.members.get(keyInGroup(group, call.from))
+  if (member === undefined) return new Transition(log, [])
+  if (member.poll === call.id) {
+    const { log: after, result } = timeoutOfPoll(log, member)
+    return new Transition(after, replyTo(call, result))
+  }
+  const timedOutAt = Math.max(member.timedOutAt, parseCallId(call.id!).number)
+  return new Transition(withMember(log, member.set('timedOutAt', timedOutAt)), [])
 }
 
 /** Each way to append the records, with the partitions that they went to. */
@@ -80,7 +100,9 @@ const produce: Method<ProducedRecord> = (before, call, record) =>
 
 const commit: Method<CommitRequest> = (before, call, { group, offsets, produce: records = [] }) => {
   if (!acceptsCommit(before, group, call.from, parseCallId(call.id!).number))
-    return new Transition(before, replyTo(call, false))
+    return anyOf(
+      refusalsOf(before, group, call.from).map(([label, log]) => [label, new Transition(log, replyTo(call, false))]),
+    )
   const stored = offsets.reduce((log, each) => withCommitted(log, group, partitionNameOf(each), each.offset), before)
   // An automatic commit may overwrite this one.
   const committed = sortedMembersOf(stored).reduce(withAutoCommit, stored)
@@ -99,7 +121,10 @@ const seek: Method<SeekRequest> = (log, call, request) => {
   if (member?.positions.has(name)) {
     // A client finds an offset out of range only when it fetches.
     const offset = member.poll === null ? request.offset : positionInRange(log, member, name, request.offset)
-    return new Transition(withMember(log, member.setIn(['positions', name], offset)), replyTo(call))
+    // A zombie that a store has fenced repeats its batch too.
+    const isSetBack = member.isSetBack || (member.isEvicted && offset < member.positions.get(name)!)
+    const moved = member.setIn(['positions', name], offset).set('isSetBack', isSetBack)
+    return new Transition(withMember(log, moved), replyTo(call))
   }
   const error = encodedError(`cannot seek in ${name}, which no poll of the group ${request.group} has assigned`)
   const rejection: ErasedEffect = {
@@ -173,6 +198,9 @@ export function logRoleOf({ initial, newGroups }: DeclaredLog, programRoles: rea
       commit: handlerOf(ofMember(commit)),
       seek: handlerOf(ofMember(seek)),
       produce: handlerOf(produce),
+      [POLL_TIMEOUT]: handlerOf<PollTimeout>((log, { from }, request, settings) =>
+        ofMember(timeOut)(log, { from, id: request.call, method: 'poll' }, request, settings),
+      ),
       disconnect: (log: LogState, { from, $life }: { readonly from: string; readonly $life: number }) =>
         new Transition(withLife(log, from, $life + 1), []),
     },

@@ -15,12 +15,20 @@ export const GroupMember = Record({
   /** The next offset of each partition that it takes for its own. They outlive an eviction that it has not noticed. */
   positions: ImmutableMap<string, number>(),
   isEvicted: false,
+  /** A rebalance has left it its partitions and positions, but its commits still have the old generation. */
+  isStale: false,
+  /** Whether, since its latest poll, a commit of it was refused, or it has sought back while evicted. */
+  isSetBack: false,
+  /** How many of its polls have followed such a setback, in the present eviction or rebalance. */
+  setbacks: 0,
   /** The partitions that it gives up in its next poll. */
   revoked: ImmutableSet<string>(),
   /** The id of its unanswered poll. */
   poll: null as string | null,
-  /** How many of its latest polls have timed out. */
+  /** How many of its latest polls have timed out, up to `PROMPT_TIMEOUTS_MAX`. */
   timeouts: 0,
+  /** The number of the latest poll whose timeout did not find it waiting. It may have overtaken that poll. */
+  timedOutAt: 0,
   /** The number of the call that told it of its latest eviction. Earlier commits are fenced, however late they arrive. */
   rejoinedAt: 0,
 })
@@ -48,6 +56,15 @@ export const LogState = Record({
   ...HIDDEN,
 })
 export type LogState = ReturnType<typeof LogState>
+
+export const isLogState = (state: unknown): state is LogState =>
+  Record.isRecord(state) && state.has('autoCommits' as never) && state.has('members' as never)
+
+/** Leaves out what changes when a poll times out and is made again. */
+export const withoutPolls = (log: LogState): LogState =>
+  log.update('members', (members) =>
+    members.map((member) => member.remove('poll').remove('timeouts').remove('timedOutAt')),
+  )
 
 export const keyInGroup = (group: string, name: string): string => JSON.stringify([group, name])
 

@@ -59,7 +59,10 @@ export interface SeekRequest<Topics = AnyTopics> extends PartitionOffset<Topics>
 export interface LogMethods<Topics> {
   /** Joins the group, and waits for records or for a change of the assignment. */
   poll: PollMethod<Topics>
-  /** Returns false, and changes nothing, if the caller was evicted and has not yet polled its `lost`. */
+  /**
+   * Returns false, and changes nothing, if the caller was evicted or its group is rebalancing. The caller may keep its
+   * partitions and its positions, so `seek` back to the start of a refused transaction.
+   */
   commit(request: CommitRequest<Topics>): boolean
   /** Appends a record, and returns its offset. */
   produce(record: ProducedRecord<Topics>): number
