@@ -1,14 +1,17 @@
 /**
- * Random runs of programs that work in the background against a real server, such as queue workers. Their timers never
- * stop, and each firing starts several slow steps, so an unbiased run would spend its depth on polls and maintenance.
+ * Random runs of programs that work in the background, such as queue workers, relays and sinks. Their timers never stop, so
+ * an unbiased run would spend its depth on polls and maintenance. Against a real server, each firing also starts slow steps.
  */
+import { getOrInsert } from '../../kernel/base/index.js'
 import { runGuarded } from '../../kernel/guards/index.js'
 import {
   catchModelError,
   EVENT,
   isQuiescent,
   kindOf,
+  ModelError,
   nodeOf,
+  type RestingNode,
   Run,
   type State,
   type System,
@@ -31,27 +34,61 @@ const USUAL_PERCENT = 75
 const LOCKSTEP_RUN_PERCENT = 50
 const LOCKSTEP_PERCENT = 95
 
+/**
+ * Where steps are cheap, this share of the runs lets idle timers fire on, for up to this share of the depth. A timer may
+ * act later than the idle probe looks, or change memory in a way that only a fault reveals. Each branch replays the history
+ * of its node, so one such run costs as much as dozens of others.
+ */
+const LINGERING_RUN_PERCENT = 4
+const LINGERING_DEPTH_SHARE = 0.75
+
 const isTimeout = (event: number): boolean => kindOf(event) === EVENT.timeout
 
-const costs = new WeakMap<System, number>()
+interface Background {
+  readonly cost: number
+  readonly isPeriodic: boolean
+}
+
+const NO_BACKGROUND: Background = { cost: 1, isPeriodic: false }
+
+const backgrounds = new WeakMap<System, Background>()
 
 /**
  * The cost of a run as a multiple of an ordinary one; 1 without a server or background work. It counts the steps of one
  * fixed run and of its idle probe, so it depends neither on the machine nor on what is cached.
  */
 export function backgroundCostOf(system: System): number {
-  if (system.cluster.protocol.definition.runtime?.countIdleSteps === undefined) return 1
-  if (!costs.has(system)) {
+  return system.cluster.protocol.definition.runtime?.countIdleSteps === undefined ? 1 : backgroundOf(system).cost
+}
+
+/** Whether no search can end, because a periodic timer makes new states for ever. */
+export function hasEndlessTimers(system: System): boolean {
+  const { budgets, clock } = system.cluster
+  return budgets.timeout === Infinity && clock === null && hasPeriodicTimers(system)
+}
+
+const hasPeriodicTimers = (system: System): boolean =>
+  system.cluster.protocol.definition.runtime?.hasPeriodicTimers !== undefined && backgroundOf(system).isPeriodic
+
+/** Returns the pacer of one run, or `undefined` if the timers of the system need none. */
+export function pacerFor(system: System, random: RandomSource, depthMax: number): TimerPacer | undefined {
+  const { runtime } = system.cluster.protocol.definition
+  if (runtime?.hasProcesses || backgroundCostOf(system) > 1) return new TimerPacer(system, random)
+  if (!hasPeriodicTimers(system)) return undefined
+  const lingers = random.nextInt(1, 100) <= LINGERING_RUN_PERCENT
+  return new TimerPacer(system, random, lingers ? random.nextInt(0, Math.floor(LINGERING_DEPTH_SHARE * depthMax)) : 0)
+}
+
+function backgroundOf(system: System): Background {
+  return getOrInsert(backgrounds, system, () => {
     // The copy keeps the pilot's notes out of the result. An error is left for a run that can report it.
-    const steps = catchModelError(() => countPilotSteps(system.copy()))
-    const hasBackgroundWork = typeof steps === 'number' && steps > 0
-    costs.set(system, hasBackgroundWork ? Math.max(BACKGROUND_COST_MIN, Math.floor(steps / ORDINARY_RUN_STEPS)) : 1)
-  }
-  return costs.get(system)!
+    const background = catchModelError(() => runPilot(system.copy()))
+    return background instanceof ModelError ? NO_BACKGROUND : background
+  })
 }
 
 /** Runs without faults, and fires the timers of the nodes in turn whenever nothing else is left. */
-function countPilotSteps(system: System): number {
+function runPilot(system: System): Background {
   const run = new Run(system)
   let timeouts = 0
   while (run.length < PILOT_STEPS_MAX && !isFinished(system, run.last)) {
@@ -61,10 +98,14 @@ function countPilotSteps(system: System): number {
     run.take({ event: steps.find((event) => !isTimeEvent(event)) ?? steps[timeouts++ % steps.length]!, alternative: 0 })
   }
   const { guards, protocol } = system.cluster
-  const count = protocol.definition.runtime!.countIdleSteps!
+  const runtime = protocol.definition.runtime!
   const scope = guards.scopeOf(`${guards.model}: timers`)
-  const idleSteps = runGuarded(scope, count as never, [restingNodesOf(system, run.last)]) as number
-  return idleSteps === 0 ? 0 : run.length + idleSteps
+  const probe = <T>(hook: ((nodes: readonly RestingNode[]) => T) | undefined) =>
+    hook && (runGuarded(scope, hook as never, [restingNodesOf(system, run.last)]) as T)
+  const idleSteps = probe(runtime.countIdleSteps) ?? 0
+  if (idleSteps === 0) return { cost: 1, isPeriodic: probe(runtime.hasPeriodicTimers) === true }
+  const cost = Math.max(BACKGROUND_COST_MIN, Math.floor((run.length + idleSteps) / ORDINARY_RUN_STEPS))
+  return { cost, isPeriodic: true }
 }
 
 /** A pending operation makes the idle probe much longer, and usually ends by itself. */
@@ -87,6 +128,8 @@ export class TimerPacer {
   constructor(
     private readonly system: System,
     private readonly random: RandomSource,
+    /** Idle timers are held back only after this many steps. */
+    private lingeringSteps = 0,
   ) {
     this.isLockstep = this.happens(LOCKSTEP_RUN_PERCENT)
   }
@@ -101,7 +144,7 @@ export class TimerPacer {
     if (work.length > 0 && this.isLockstep) return this.happens(LOCKSTEP_PERCENT) ? this.queue.slice(0, 1) : work
     if (work.length === steps.length) return steps
     if (work.length > 0) return this.happens(TIMER_PERCENT) ? steps : work
-    this.isIdle ||= isFinished(this.system, state)
+    this.isIdle ||= this.lingeringSteps <= 0 && isFinished(this.system, state)
     if (this.isIdle) return steps.filter((event) => !isTimeout(event))
     this.resting = steps.filter(isTimeout)
     return steps
@@ -110,6 +153,7 @@ export class TimerPacer {
   /** Workers race only if they wake at about the same time. */
   noteChosen(event: number): void {
     const { nodes } = this.system.cluster
+    this.lingeringSteps--
     this.isIdle &&= kindOf(event) === EVENT.tick
     if (this.resting.includes(event) && this.isUsual())
       this.burst = this.resting.filter((each) => !nodes[nodeOf(each)]!.definition.runtime?.isServer)

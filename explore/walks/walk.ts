@@ -1,7 +1,7 @@
 /** A random walk over enabled events. */
 import { Run, type System } from '../../kernel/index.js'
 
-import { backgroundCostOf, TimerPacer } from './background.js'
+import { pacerFor, type TimerPacer } from './background.js'
 import { type RandomSource, type Scheduler, schedulerDefault } from './schedulers/index.js'
 
 /**
@@ -27,10 +27,7 @@ export function walk(
 function extend(run: Run, random: RandomSource, depthMax: number, scheduler: Scheduler): void {
   const { system } = run
   const policy = scheduler.begin(system, random, depthMax)
-  const pacer =
-    system.cluster.protocol.definition.runtime?.hasProcesses || backgroundCostOf(system) > 1
-      ? new TimerPacer(system, random)
-      : undefined
+  const pacer = pacerFor(system, random, depthMax)
   while (run.length < depthMax) {
     const steps: number[] = []
     const faults: number[] = []

@@ -26,6 +26,7 @@ import { confirmViolation } from '../../following/confirm.js'
 import { Judge } from '../../judging/judge.js'
 import { pathOf } from '../../random/guided/index.js'
 import { factsOfSearch, type LedgerFact, undecidedFacts } from '../../verdicts/ledger/index.js'
+import { hasEndlessTimers } from '../../walks/background.js'
 import { type Restriction, restrictedOptions, restrictionsOf } from './restrictions.js'
 
 interface SearchExtent {
@@ -178,7 +179,10 @@ class Searcher {
     untilDecided: boolean,
     limits: Pick<BoundedOptions, 'states' | 'extendedStates' | 'skipsSymbolic'> = this.options,
   ): RequestedSearch {
-    const { states, extendedStates, skipsSymbolic = false } = limits
+    const { states, skipsSymbolic = false } = limits
+    // The extension is for a proof, and does not count the idle probe of each further state.
+    const extendedStates =
+      limits.extendedStates && !hasEndlessTimers(this.#judge.system) ? limits.extendedStates : undefined
     const options = {
       system: this.given,
       states,
