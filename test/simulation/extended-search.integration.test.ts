@@ -22,5 +22,7 @@ test('the limit follows the distinct steps of programs, whatever is cached', () 
   expect(cold.distinct).toBeGreaterThan(extentWith(12).distinct)
   expect(extentWith(16, 1_000)).toEqual({ end: 'complete', distinct: 216 })
   expect(extentWith(16, 100).end).toBe('states')
+  // Past its widest level, a search may exceed the limit by half.
+  expect(extentWith(16, 200)).toEqual({ end: 'complete', distinct: 216 })
   expect(extentWith(12, 1_000)).toEqual(cold)
 })

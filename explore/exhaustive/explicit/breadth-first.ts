@@ -107,6 +107,8 @@ const BATCH_MAX = 32_768
 const HELD_MAX = 180_000_000
 /** State count at which workers start. Smaller searches finish before the workers would be ready. */
 const PARALLEL_STATES_MIN = 30_000
+/** A search whose level has this share of the greatest width is likely to end soon, so its extended limits are multiplied. */
+const NARROWING = { width: 0.9, limits: 1.5 }
 
 export class BreadthFirst implements SearchState {
   readonly set: States
@@ -207,7 +209,11 @@ export class BreadthFirst implements SearchState {
   #stateLimit(): number {
     const { states = NO_NUMBER, extendedStates } = this.limits
     if (extendedStates === undefined) return states
-    return this.countProgramSteps() < states ? extendedStates : Math.max(states, this.set.size)
+    const isNarrowing = this.levels.at(-1)! < NARROWING.width * Math.max(...this.levels)
+    const factor = isNarrowing ? NARROWING.limits : 1
+    return this.countProgramSteps() < factor * states
+      ? Math.floor(factor * extendedStates)
+      : Math.max(states, this.set.size)
   }
 
   #startWorkersIfLarge(): void {
