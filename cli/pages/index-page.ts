@@ -9,6 +9,7 @@ import {
   type CheckContext,
   type CheckRun,
   isCutByBail,
+  isPassCutShort,
   strongestPassed,
   type TargetOutcome,
 } from '../../runner/check/index.js'
@@ -30,7 +31,7 @@ import {
   summaryHeadline,
   type TargetSummary,
 } from '../../runner/summary/index.js'
-import { findTitle } from '../../traces/index.js'
+import { findTitle, propertyTitle } from '../../traces/index.js'
 import { count } from '../../traces/render/index.js'
 import { summariseExpectations } from '../text/expectations.js'
 import { assumesText, provedScopeTexts, uncheckedLead, uncheckedSettings } from '../text/scope-text.js'
@@ -130,10 +131,11 @@ function problemsHtml({ outcomes, context, summary }: CheckRun, runs: RunLinks):
     const own = summary.targets[i]!
     if (!needsAttention(own) || own.isCutByBail) return []
     const lines = properties.flatMap((property) => {
-      const { name, kind, verdict, reason = '' } = property
+      const { kind, verdict, reason = '' } = property
+      const name = propertyTitle(property)
       const statuses = [own.basis, 'expectation' as const].map((basis) => propertyStatus(target, property, basis))
       if (statuses.every((status) => status === 'passed' || status === 'skipped')) return []
-      const run = runs.get(outcome)?.get(name)
+      const run = runs.get(outcome)?.get(property.name)
       if (verdict === 'unknown')
         return [verdictLine('open', 'unknown', `${isolatedHtml(name)}: ${isolatedHtml(reason)}`)]
       if (verdict === 'valid')
@@ -147,7 +149,8 @@ function problemsHtml({ outcomes, context, summary }: CheckRun, runs: RunLinks):
       const where = run === undefined ? isolatedHtml(name) : `${linkTo(run, name)} in ${count(run.steps, 'step')}`
       return [verdictLine('bad', 'violated', `${where}${reason === '' ? '' : `: ${isolatedHtml(reason)}`}`)]
     })
-    const more = interrupted === undefined ? '' : verdictLine('open', 'cut short', isolatedHtml(interrupted))
+    const cut = interrupted ?? cutPassesText(outcome)
+    const more = cut === undefined ? '' : verdictLine('open', 'cut short', isolatedHtml(cut))
     return [
       problemRow(
         `${isolatedHtml(target.name)} <small>${isolatedHtml(configName(target))}</small>${fileHtml(checkFileLabel(outcome, context))}`,
@@ -159,6 +162,13 @@ function problemsHtml({ outcomes, context, summary }: CheckRun, runs: RunLinks):
   return rows.length === 0
     ? ''
     : `<section class="surprises"><h2>Needs attention</h2>\n<ul class="rows">\n${rows.join('\n')}\n</ul></section>`
+}
+
+/** The other properties of a planted bug are listed nowhere else, and their absence would read as a pass. */
+function cutPassesText(outcome: TargetOutcome): string | undefined {
+  const cut = outcome.properties.filter((each) => isPassCutShort(outcome, each))
+  if (outcome.target.caughtBy === null || cut.length === 0) return undefined
+  return `${cut.length} of its other properties, which may be violated too`
 }
 
 /** These rows are not in a group, so their headings are one level higher than those of `row`. */

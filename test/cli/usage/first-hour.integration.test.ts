@@ -62,6 +62,14 @@ test('a report names each violation and each expectation once', async () => {
   expect(stdout).not.toContain("write '', value ∅}, stored")
 })
 
+test('the page of a planted bug has one name for each property, and says which were cut short', async () => {
+  const cwd = folder()
+  await quickly('check quorum-store/copies-in-memory --report .', { cwd })
+  const [attention] = /Needs attention.*?<\/section>/s.exec(readFileSync(join(cwd, 'index.html'), 'utf8'))!
+  expect(attention).toContain('the version of a key on a replica never decreases')
+  expect(attention).toMatch(/cut short.*\d+ of its other properties/)
+})
+
 test('a property may print its arguments', async () => {
   const file = fileWith(
     `import { everyStep, suite, vocabulary } from 'faultline'
