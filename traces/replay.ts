@@ -5,6 +5,7 @@ import {
   type AnyProtocol,
   canonicalText,
   formerProtocol,
+  isShipped,
   ModelError,
   protocolName,
   type Run,
@@ -14,7 +15,7 @@ import {
   type SystemOptions,
   toJson,
 } from '../kernel/index.js'
-import { addedTimersOf, currentEventOf } from '../kernel/internal.js'
+import { addedTimersOf, baseOf, currentEventOf } from '../kernel/internal.js'
 import { fingerprintOf, recordStart, recordSteps, withoutDetails } from './record.js'
 import type { Trace } from './trace.js'
 import { withoutTraffic } from './traffic.js'
@@ -126,13 +127,18 @@ export function replayTrace(given: Trace, system: System): Run {
     trace.steps.map(({ event }) => event),
   )
   const steps = recordSteps(run)
-  const expected = trace.steps.map((step) => ({ ...step, event: currentEventOf(system, step.event) }))
+  const mayObserveMore = hasShippedObservers(system.cluster.protocol)
+  const expected = trace.steps.map((step, i) => ({
+    ...step,
+    event: currentEventOf(system, step.event),
+    ...(mayObserveMore && { observed: steps[i]?.observed ?? [] }),
+  }))
   const different = steps.findIndex((step, i) => textOf(withoutDetails(step)) !== textOf(withoutDetails(expected[i]!)))
   if (different >= 0)
     throw new ReplayMismatch(
       different + 1,
       isEdited,
-      `step ${different + 1} (${eventName(trace.steps[different]!.event)}) does something else: ${difference(trace.steps[different]!, steps[different]!, STEP_PARTS)}`,
+      `step ${different + 1} (${eventName(trace.steps[different]!.event)}) does something else: ${difference(expected[different]!, steps[different]!, STEP_PARTS)}`,
     )
   if (stuckAt !== undefined)
     throw new ReplayMismatch(
@@ -147,6 +153,13 @@ export function replayTrace(given: Trace, system: System): Run {
       `expected fingerprint ${fingerprintOf(trace.nodes, trace.steps)}, got ${trace.fingerprint}`,
     )
   return run
+}
+
+/** Whether this is a variant whose observers only an upgrade can have changed, which may let them see more of its steps. */
+function hasShippedObservers(protocol: AnyProtocol): boolean {
+  const base = protocol.variant === null ? undefined : baseOf(protocol)
+  if (base === undefined || base.definition.observers !== protocol.definition.observers) return false
+  return isShipped(base) || hasShippedObservers(base)
 }
 
 const textOf = (part: unknown): string => canonicalText(toJson(part ?? null))

@@ -31,7 +31,7 @@ const UNVERSIONED_RELEASE = '0.1.0 b217c539d666bbb7'
  * Tells apart the builds of one package version. Increase it when a shipped model or property reads or writes the state
  * differently, so that a mismatch is not blamed on the user's model.
  */
-const CATALOGUE_REVISION = 2
+const CATALOGUE_REVISION = 3
 /**
  * The corrections that gave some clusters more steps, oldest first. The engine takes such a step without asking the model, so
  * replaying a checkpoint's queries would not show that its states lack successors. A header counts those that it includes.

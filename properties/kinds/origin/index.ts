@@ -3,6 +3,7 @@
  * suite of another protocol keeps that origin, and its expectations are then inherited. So are those of an edited copy.
  */
 import type { AnyProtocol, ErasedRole } from '../../../kernel/index.js'
+import { noteAddedTimers } from '../../../kernel/internal.js'
 import type { AnyProperty } from '../property-types.js'
 import type { Suite } from '../suite-types.js'
 
@@ -95,6 +96,8 @@ export function withProtocol(suite: Suite, protocol: AnyProtocol): Suite {
   const isOwn = (property: AnyProperty) => originOf(property)?.protocol.definition === suite.protocol.definition
   const properties = suite.properties.map((property) => (isOwn(property) ? withOrigin(property, protocol) : property))
   if (isCopyRegistered(suite)) copiedSuites.set(protocol.definition, originalOfCopy(suite))
+  const original = originalOfCopy(suite)?.protocol
+  if (original !== undefined) noteAddedTimers(protocol.definition, original.definition, 'copy')
   return { ...suite, protocol, properties }
 }
 
