@@ -44,7 +44,7 @@ export interface Suite {
   readonly summary?: string
   /** The shipped protocol of which this is a copy. */
   readonly copiedFrom?: string
-  /** The reason for each property, by name, whose expected violations are not compared with the base. */
+  /** The reason for each property, by name, that the design gives up. */
   readonly acceptedAnomalies?: Readonly<Record<string, string>>
   /** The suite's own arbitraries for `check --vary`. */
   readonly scenarios?: ScenarioOptions
@@ -77,8 +77,8 @@ export interface SuiteOptions<P, Config extends object = object, Operation = obj
   /** The shipped protocol whose sources were copied. Counterexamples show where the copy differs from it. */
   readonly copiedFrom?: string
   /**
-   * For a variant or a copy: the properties, by name, that may be violated in ways that the base cannot, each with the reason.
-   * They must still hold in the configurations that expect no violation.
+   * For a variant or a copy: the guarantees that it gives up, by name, each with the reason. They are still checked, but may be
+   * violated in every configuration. The last line of a report names them.
    */
   readonly acceptedAnomalies?: Readonly<Record<string, string>>
   /** The properties, by name, that keep their meaning in the `simpler` scenarios of a protocol with `listedOnly`. */

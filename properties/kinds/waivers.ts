@@ -1,4 +1,5 @@
-/** The option `waived` of a suite, which turns off lemmas and never a part of the contract. */
+/** The options with which a suite gives up properties: `waived` turns off lemmas, and `acceptedAnomalies` permits violations. */
+import { suggestName } from '../../kernel/base/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { ModelError, unknownNameError } from '../../kernel/index.js'
 import { describeValue } from '../../kernel/value/index.js'
@@ -7,7 +8,11 @@ import type { Suite } from './suite-types.js'
 
 export const isWaived = ({ waived = {} }: Pick<Suite, 'waived'>, name: string): boolean => Object.hasOwn(waived, name)
 
-/** Returns the reasons by the lemmas' names. A key may also be a title, since that is what reports show. */
+/** A key may also be a title, since that is what reports show. */
+const findProperty = (properties: readonly AnyProperty[], key: string): AnyProperty | undefined =>
+  properties.find(({ name }) => name === key) ?? properties.find(({ title }) => title === key)
+
+/** Returns the reasons by the lemmas' names. */
 export function resolveWaivers(
   model: string,
   given: unknown,
@@ -20,12 +25,12 @@ export function resolveWaivers(
     )
   const lemmas = properties.flatMap(({ name, lemma }) => (lemma ? name : []))
   const entries = Object.entries(given).map(([key, reason]): [string, string] => {
-    const property = properties.find(({ name }) => name === key) ?? properties.find(({ title }) => title === key)
+    const property = findProperty(properties, key)
     if (property === undefined) throw unknownNameError(model, 'a lemma', key, lemmas, ' in waived')
     if (!property.lemma)
       throw new ModelError(
         model,
-        `expected a lemma in waived, got '${key}', which is part of the contract. If your design gives it up, declare that with the property's option \`${isReachability(property) ? 'only' : 'expectation'}\``,
+        `expected a lemma in waived, got '${key}', which is part of the contract. If your design gives it up, move it to the suite's option acceptedAnomalies`,
       )
     if (typeof reason !== 'string' || reason.trim() === '')
       throw new ModelError(model, `expected a reason for waiving '${key}', got ${describeValue(reason)}`)
@@ -35,4 +40,29 @@ export function resolveWaivers(
   if (entries.length > 0 && properties.every((each) => isReachability(each) || isWaived({ waived }, each.name)))
     throw new ModelError(model, 'expected a guarantee that is left to check, but all of them are waived')
   return waived
+}
+
+/** Returns the reasons by the properties' names. */
+export function resolveAcceptedAnomalies(
+  model: string,
+  given: unknown,
+  properties: readonly AnyProperty[],
+): Record<string, string> {
+  const refuse = (problem: string) => new ModelError(model, `expected acceptedAnomalies to ${problem}`)
+  if (typeof given !== 'object' || given === null || Array.isArray(given))
+    throw refuse(`be { 'property': 'reason' }, got ${describeValue(given)}`)
+  const entries = Object.entries(given).map(([key, reason]): [string, string] => {
+    const property = findProperty(properties, key)
+    if (property === undefined)
+      throw refuse(
+        `name properties, got '${key}'; ${suggestName(
+          key,
+          properties.map(({ name }) => name),
+        )}`,
+      )
+    if (typeof reason !== 'string' || reason.trim() === '')
+      throw refuse(`give a reason for '${key}', got ${describeValue(reason)}`)
+    return [property.name, reason]
+  })
+  return Object.fromEntries(entries)
 }

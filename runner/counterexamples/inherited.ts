@@ -7,10 +7,16 @@ import {
 } from '../../explore/verdicts/inherited/index.js'
 import { getOrInsert } from '../../kernel/base/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
-import { protocolName } from '../../kernel/index.js'
+import { isShipped, predicateOf, protocolName } from '../../kernel/index.js'
 import type { AnyProperty, Suite } from '../../properties/index.js'
 import { expectedReason, hasStrictExpectation, requiredOutcome } from '../../properties/internal.js'
-import { baseOfProperty, hasSameCode, type PropertyBase } from '../../properties/kinds/origin/index.js'
+import {
+  baseOfProperty,
+  hasSameCode,
+  isInheritedByChangedCode,
+  originalOfCopy,
+  type PropertyBase,
+} from '../../properties/kinds/origin/index.js'
 import { expectationAt, expectedViolationReason, type Target } from '../loading/targets.js'
 
 type Comparison = Pick<BaseComparison, 'status' | 'reason' | 'compared' | 'rules'>
@@ -124,6 +130,21 @@ export function unexcusedText(name: string, inherited: InheritedExpectation): st
     inherited.status === 'lapsed'
       ? `the original ${inherited.from} cannot violate this property with the same operations, faults and choices`
       : `it is unknown whether this is inherited from ${inherited.from}: ${inherited.reason}`
+  return `${finding}. If you intend this anomaly, ${acceptanceAdvice(name)}`
+}
+
+export function acceptanceAdvice(name: string): string {
   const key = /['\\]/.test(name) ? JSON.stringify(name) : `'${name}'`
-  return `${finding}. If you intend this anomaly, add this option to the suite: acceptedAnomalies: { ${key}: 'your reason' }`
+  return `add this option to the suite: acceptedAnomalies: { ${key}: 'your reason' }`
+}
+
+/** Whether the property is a part of the contract that a variant or an edited copy has from its base. */
+export function isInheritedGuarantee(target: Target, name: string): boolean {
+  const { suite } = target
+  const property = propertyNamed(target, name)
+  if (property === undefined || property.lemma) return false
+  if (originalOfCopy(suite)?.properties.some((each) => each.name === name)) return true
+  return (
+    suite.protocol.variant !== null && (isShipped(predicateOf(property)) || isInheritedByChangedCode(suite, property))
+  )
 }

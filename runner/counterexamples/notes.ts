@@ -8,7 +8,14 @@ import { type Trace, traceProperty } from '../../traces/index.js'
 import type { Note } from '../../traces/render/index.js'
 import { expectedViolationReason, type Target } from '../loading/targets.js'
 import { adviseAll, restoreSetting } from './advice-worker.js'
-import { excusingBase, inheritedText, needsComparison, unexcusedText } from './inherited.js'
+import {
+  acceptanceAdvice,
+  excusingBase,
+  inheritedText,
+  isInheritedGuarantee,
+  needsComparison,
+  unexcusedText,
+} from './inherited.js'
 import type { TracedModel } from './model-of-trace.js'
 
 type Model = Pick<Target, 'suite' | 'protocol'>
@@ -47,6 +54,8 @@ function expectationNote({ target, properties }: NotedTarget, trace: Trace): Not
       },
     ]
   const because = expectedViolationReason(target, { name })
+  if (because === undefined && trace.verdict !== 'holds' && isInheritedGuarantee(target, name))
+    return [{ label: 'NOTE', text: `If your design gives up this guarantee on purpose, ${acceptanceAdvice(name)}` }]
   // No expectation excuses an unproved stall.
   if (because === undefined || trace.verdict !== undefined) return []
   const base = excusingBase(target, name)

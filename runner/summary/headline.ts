@@ -66,7 +66,7 @@ function failedTexts(failed: readonly TargetSummary[], summary: RunSummary): str
   const contract =
     unknown > 0
       ? `The contract is undecided: ${unknown} of its ${count(proved + passed + unknown, 'verdict')} ${unknown === 1 ? 'is' : 'are'} unknown.`
-      : `The contract passed${extentText(evidence, isQuick)}${omission}. ${proofText(evidence)}`
+      : `The contract passed${[extentText(evidence, isQuick), ...givenUpClauses(summary)].join(', ')}${omission}. ${proofText(evidence)}`
   const titles = [...new Set(failed.flatMap(({ violated }) => violated))]
   const labels = labelsOf(failed)
   const which = titles.length === 1 ? `'${titles[0]}'` : `${titles.length} of them`
@@ -138,7 +138,11 @@ function extentText(evidence: readonly PassEvidence[], isQuick = false): string 
   return isSampled ? ' a sample of runs' : ' up to the limits of the search'
 }
 
-function passedText({ knownViolations, caughtBugs, waivedLemmas, targets, evidence, isQuick }: RunSummary): string {
+const givenUpClauses = ({ givenUp }: RunSummary): string[] =>
+  givenUp.length === 0 ? [] : [`giving up ${listText(givenUp.map((title) => `'${title}'`))}`]
+
+function passedText(summary: RunSummary): string {
+  const { knownViolations, caughtBugs, waivedLemmas, targets, evidence, isQuick } = summary
   const expected = [
     ...(knownViolations === 0 ? [] : [count(knownViolations, 'expected violation')]),
     ...(caughtBugs === 0 ? [] : [`${count(caughtBugs, 'planted bug')} caught`]),
@@ -146,6 +150,7 @@ function passedText({ knownViolations, caughtBugs, waivedLemmas, targets, eviden
   const leftOut = evidence.flatMap((each) => each.leftOut ?? [])
   const clauses = [
     `Passed${extentText(evidence, isQuick)}`,
+    ...givenUpClauses(summary),
     ...(waivedLemmas === 0 ? [] : [`apart from ${count(waivedLemmas, 'waived lemma')}`]),
     ...(expected.length === 0 ? [] : [`with ${listText(expected)}`]),
     ...(targets.some((each) => each.undeclared.length + each.undeclaredUnknown.length > 0)

@@ -5,7 +5,7 @@
 import type { Verdict } from '../../checkers/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import { isReachability, type PropertyKind } from '../../kernel/base/property-kinds/index.js'
-import type { Expected } from '../../properties/internal.js'
+import { type Expected, isAccepted } from '../../properties/internal.js'
 import { originalOfCopy } from '../../properties/kinds/origin/index.js'
 import { expectedViolationReason, type Target } from '../loading/targets.js'
 
@@ -64,6 +64,9 @@ export function areAsExpected(target: Target, properties: readonly PropertyVerdi
  */
 function settledExpectation(target: Target, property: PropertyVerdict): Expected['type'] {
   if (property.name === target.caughtBy && isInheritedBug(target)) return 'may-be-violated'
+  // A guarantee that was given up needs no verdict. Only the lack of time keeps a check from passing.
+  const isOpen = property.verdict === 'unknown' && property.cause !== 'interrupted'
+  if (isOpen && target.caughtBy === null && isAccepted(target.suite, property.name)) return 'undeclared'
   if (property.expected !== null) return property.expected === 'holds' ? 'holds' : 'violated'
   return expectedViolationReason(target, property) === undefined ? 'undeclared' : 'may-be-violated'
 }

@@ -2,9 +2,11 @@
  * The conclusion of `check` or `exhaust` over all targets. The exit code and the headline of every report are read from
  * this one value, so they cannot contradict each other.
  */
-import { isScript } from '../../kernel/base/property-kinds/index.js'
+
 import { type Verdict, worst } from '../../checkers/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
+import { isScript } from '../../kernel/base/property-kinds/index.js'
+import { isAccepted } from '../../properties/internal.js'
 import { propertyTitle } from '../../traces/index.js'
 import { brokenFiles } from '../loading/project-groups.js'
 import type { CheckFileOutput } from '../loading/project-result.js'
@@ -66,6 +68,8 @@ export interface RunSummary {
   readonly onlyLemmas: OnlyLemmas | undefined
   readonly contractEvidence: readonly PassEvidence[]
   readonly waivedLemmas: number
+  /** The titles of the checked properties that their suites list in `acceptedAnomalies`. */
+  readonly givenUp: readonly string[]
   /** The inherited planted bugs that an edited copy no longer shows. */
   readonly harmlessBugs: readonly string[]
   /** For each variant or edited copy that has not failed. */
@@ -108,6 +112,7 @@ export function summarise(
     failsByLemmas,
     onlyLemmas: failsByLemmas ? concludeLemmas(counted, basis) : undefined,
     contractEvidence: contractEvidence(results),
+    givenUp: [...new Set(results.flatMap(givenUpIn))],
     waivedLemmas: suites.flatMap(({ waived = {} }) => Object.keys(waived)).length,
     harmlessBugs: results.filter(isHarmlessBug).map(({ target }) => target.reference.variant!),
     effects: summariseEffects(results),
@@ -121,6 +126,9 @@ export function summarise(
     beyondBounds: results.flatMap(({ failsBeyondBounds }) => failsBeyondBounds ?? []),
   }
 }
+
+const givenUpIn = ({ target, properties }: TargetResult): string[] =>
+  properties.filter(({ name }) => target.caughtBy === null && isAccepted(target.suite, name)).map(propertyTitle)
 
 function targetSummary(result: TargetResult, basis: Basis, isInProject: boolean): TargetSummary {
   const { target, verdict, asExpected, error, isExemptFromVerdict = false, isCutByBail = false } = result

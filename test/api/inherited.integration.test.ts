@@ -4,9 +4,10 @@ import { expect, test } from 'vitest'
 import { check } from '../../api/check.js'
 import { exhaust } from '../../api/exhaust.js'
 import { mutate } from '../../api/mutate.js'
-import { type ViewOf, vocabulary } from '../../kernel/index.js'
+import { type ViewOf, vocabulary, vocabularyOf } from '../../kernel/index.js'
 import { wrapAllHandlers } from '../../kernel/internal.js'
-import { always, catalogue, finallyHolds, propertiesFor, type Suite, suite } from '../../properties/index.js'
+import { always, catalogue, finallyHolds, propertiesFor, type Suite, sometimes, suite } from '../../properties/index.js'
+import { lastLineOf } from '../last-line.js'
 import { oneIn, splitCases } from '../long-cases.js'
 
 interface Orders {
@@ -111,15 +112,47 @@ test('an expectation that the variant states itself is its own, and must be met'
   expect((await check(suite(fixed, restated as never), { runs: 50 })).asExpected).toBe(false)
 })
 
-test('an accepted anomaly is permitted only where a violation is expected, and is not required', async () => {
+test('an accepted anomaly is permitted in every configuration, is not required, and is named in the last line', async () => {
   const accepting = (changed: typeof orders, acceptedAnomalies: object = { 'charged once': 'the fee is double' }) =>
     suite(changed, original.properties as never, { acceptedAnomalies } as never)
   const { targets, asExpected } = await check(accepting(doubled), { runs: 50 })
   expect([asExpected, targets[0]!.properties[0]!.because]).toEqual([true, 'accepted: the fee is double'])
   expect((await check(accepting(charging('fixed', () => 1)), { runs: 50 })).asExpected).toBe(true)
-  expect((await check(accepting(doubled), { runs: 50, config: { deduplicates: true } })).asExpected).toBe(false)
+  const promised = { runs: 50, config: { deduplicates: true } }
+  expect((await check(accepting(doubled, {}), promised)).asExpected).toBe(false)
+  expect((await check(accepting(doubled), promised)).asExpected).toBe(true)
+  expect(await lastLineOf(accepting(doubled), { runs: 50, expected: true })).toMatch(
+    /^Passed, giving up 'charged once'/,
+  )
   expect(() => accepting(doubled, { 'charged onse': 'a slip' })).toThrow('did you mean')
   expect(() => accepting(doubled, { 'charged once': '' })).toThrow('give a reason')
+})
+
+test('a guarantee that is given up, here by its title, needs no verdict', async () => {
+  const audited = sometimes<View>('audited', ({ nodes }) => nodes.bank[0]!.audits > 0, { title: 'an audit happens' })
+  const { properties } = suite(orders, [always<View>('no credit', ({ nodes }) => nodes.bank[0]!.charged >= 0), audited])
+  const unaudited = variant(orders, 'unaudited', { rules: { auditLimit: 0 } })
+  const lastLineWith = (acceptedAnomalies: { [title: string]: string }) =>
+    lastLineOf(suite(unaudited, properties as never, { acceptedAnomalies }), { runs: 20, states: 0, expected: true })
+  expect(await lastLineWith({})).toMatch(/^Unknown/)
+  expect(await lastLineWith({ 'an audit happens': 'there is none' })).toMatch(/^Passed.*giving up 'an audit happens'/)
+})
+
+test.each([
+  ['with an added field stands for any of the base', { amount: 1 }, 'applies'],
+  ['as the base sends it stands only for itself', {}, 'lapsed'],
+])('the loss of a message %s', async (_, fields, status) => {
+  const lossy = protocol({ ...orders.definition, faults: { loss: 1 } })
+  const isCharged = finallyHolds<View>('charged', ({ nodes }) => nodes.bank[0]!.charged === 1, {
+    refuted: { naive: 'a lost charge is not sent again' },
+  })
+  const words = vocabularyOf(lossy, { messages: { audit: { amount: 0 } } })
+  const chargedByAudit = words.variant(lossy, 'charged-by-audit', {
+    shop: { init: () => words.next(Record({})(), words.send('bank', { type: 'audit', ...fields })) },
+    bank: { receive: { audit: (state) => words.next(state.set('charged', 1)) } },
+  })
+  const { targets } = await check(suite(chargedByAudit, suite(lossy, [isCharged]).properties as never), { runs: 50 })
+  expect(targets[0]!.properties[0]!.inherited?.status).toBe(status)
 })
 
 test('the original must violate the property on the schedule, and not merely follow it', async () => {

@@ -9,6 +9,7 @@ import {
   type SystemOptions,
 } from '../../../kernel/index.js'
 import { Judge } from '../../judging/judge.js'
+import { MessageFields } from './message-fields.js'
 import { recordingSettings } from './settings.js'
 
 export const runsRealCode = ({ definition: { runtime, roles } }: AnyProtocol): boolean =>
@@ -23,6 +24,9 @@ export function acceptsConfig({ name, definition }: AnyProtocol, config: object)
 export class BaseModel {
   /** The fields of the configuration that the base's handlers have read so far. */
   readonly settingsRead = new Set<string>()
+  readonly messageFields = new MessageFields(
+    () => new System(this.protocolFor(this.requested), this.optionsFor(this.requested)),
+  )
   readonly #judges = new WeakMap<System, Judge>()
 
   /** `requested` is the changed model in the configuration under check. */

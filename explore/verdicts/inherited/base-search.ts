@@ -21,7 +21,7 @@ import { Judge } from '../../judging/judge.js'
 import { lassoFlaw, withoutTimeoutBound } from '../../liveness/graph/index.js'
 import { type RandomSource, schedulerDefault } from '../../walks/schedulers/index.js'
 import type { BaseModel } from './base-model.js'
-import type { RunConditions } from './conditions.js'
+import type { Fallback, RunConditions } from './conditions.js'
 import {
   accountsFor,
   conditionsOfViolation,
@@ -65,7 +65,7 @@ export class BaseSearch {
   /** Whether the base violates the property when it takes the same steps, as closely as it can. */
   sharesSteps(violation: ViolatingRun): boolean {
     const { property } = this
-    const conditions = conditionsOfViolation(violation)
+    const conditions = this.#conditionsOf(violation)
     const isShared = catchModelError(() => {
       const judge = this.base.judgeFor(violation.run.system)
       const { run, skipped } = followSteps(judge.system, labelsOf(violation.run), 'closest')
@@ -82,19 +82,24 @@ export class BaseSearch {
 
   /** Decides whether the base can violate the property by any steps, with the operations of the violation's system. */
   decide(violation: ViolatingRun): BaseAnswer {
-    const conditions = conditionsOfViolation(violation)
+    const conditions = this.#conditionsOf(violation)
     const answers = getOrInsert(this.#answers, violation.stem.system, () => new Map<string, BaseAnswer>())
     return getOrInsert(answers, `${violation.type} ${conditions.key}`, () => {
       const answer = catchModelError((): BaseAnswer => {
         if (this.sharesSteps(violation)) return INHERITED
         const first = this.#decideUnder(violation, conditions)
         if (first.status !== 'applies' || !conditions.hasFallenBack) return first
-        return this.#decideUnder(violation, conditionsOfViolation(violation, 'last'))
+        return this.#decideUnder(violation, this.#conditionsOf(violation, 'last'))
       })
       return answer instanceof ModelError
         ? this.#unknown(`ended with an error: ${answer.message.split('\n')[0]}`)
         : answer
     })
+  }
+
+  #conditionsOf(violation: ViolatingRun, fallback: Fallback = 'first'): RunConditions {
+    const hasAddedFields = (message: object): boolean => this.base.messageFields.areExceededBy(message)
+    return conditionsOfViolation(violation, { fallback, hasAddedFields })
   }
 
   #decideUnder(violation: ViolatingRun, conditions: RunConditions): BaseAnswer {

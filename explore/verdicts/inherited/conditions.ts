@@ -32,12 +32,20 @@ const roleOfReaction = ({ cluster, locals, reactions }: System, id: number): str
  */
 export type Fallback = 'first' | 'last'
 
+export interface ConditionOptions {
+  /** Default: `first`. */
+  readonly fallback?: Fallback
+  /** Whether a message has a field that the base's messages of its type lack. Default: none has. */
+  readonly hasAddedFields?: (message: object) => boolean
+}
+
 export class RunConditions {
   /** The victim of each fault, by the fault's kind. */
   readonly #faults = new Map<number, (string | undefined)[]>()
   /** The kinds of fault that recur forever. */
   readonly #recurring = new Set<number>()
   readonly #choosingRoles = new Set<string>()
+  readonly #fallback: Fallback
   readonly outcomes = new Set<string>()
   /** Whether any answer so far depended on the fallback. */
   hasFallenBack = false
@@ -45,12 +53,15 @@ export class RunConditions {
   constructor(
     { system, choices, reactions }: Run,
     cycleStart = Infinity,
-    private readonly fallback: Fallback = 'first',
+    { fallback = 'first', hasAddedFields }: ConditionOptions = {},
   ) {
+    this.#fallback = fallback
     for (const [i, { event }] of choices.entries()) {
       const [kind, reaction] = [kindOf(event), reactions[i]!]
       if (KINDS[kind]!.isFault) {
-        this.#faults.set(kind, [...(this.#faults.get(kind) ?? []), victimOf(system, event)])
+        // Such a message may carry what another one of the base does, so it is like an added message.
+        const isWidened = KINDS[kind]!.of === 'message' && hasAddedFields?.(system.messages.bodyOf(operandOf(event)))
+        this.#faults.set(kind, [...(this.#faults.get(kind) ?? []), isWidened ? undefined : victimOf(system, event)])
         if (i >= cycleStart) this.#recurring.add(kind)
       }
       const label = reaction >= 0 ? system.reactions.reaction(reaction).choice : null
@@ -108,7 +119,7 @@ export class RunConditions {
     // A role that chose otherwise may only have renamed its outcomes.
     if (this.#choosingRoles.has(role)) return all
     this.hasFallenBack = true
-    return [this.fallback === 'first' ? 0 : labels.length - 1]
+    return [this.#fallback === 'first' ? 0 : labels.length - 1]
   }
 
   allowedAlternatives(system: System, state: State, event: number): number[] {

@@ -12,7 +12,7 @@ import {
   PendingRun,
   StuckRunDetector,
 } from '../../liveness/progress/index.js'
-import { type Fallback, RunConditions } from './conditions.js'
+import { type ConditionOptions, RunConditions } from './conditions.js'
 
 export interface ViolatingRun {
   readonly type: 'finite' | 'lasso' | 'stall'
@@ -25,8 +25,8 @@ export interface ViolatingRun {
   readonly property: AnyProperty
 }
 
-export const conditionsOfViolation = ({ run, cycleStart }: ViolatingRun, fallback?: Fallback): RunConditions =>
-  new RunConditions(run, cycleStart, fallback)
+export const conditionsOfViolation = ({ run, cycleStart }: ViolatingRun, options?: ConditionOptions): RunConditions =>
+  new RunConditions(run, cycleStart, options)
 
 export type ViolationFinder = (run: Run) => ViolatingRun | undefined
 
