@@ -1,6 +1,6 @@
 /** The observers' marks and the data types' own functions are written separately, and must agree. */
 import fc from 'fast-check'
-import { is } from 'immutable'
+import { is, Record } from 'immutable'
 import { expect, test } from 'vitest'
 import { isIncluded, type StateBasedName, stateBased, type Update } from './index.js'
 import { marks } from './marks.js'
@@ -27,3 +27,11 @@ test.each(Object.keys(stateBased) as StateBasedName[])('%s: marks are deltas, or
   }
   fc.assert(fc.property(steps, agree), { seed: 1, numRuns: 40 })
 })
+
+test.each(Object.keys(stateBased) as StateBasedName[])(
+  '%s: another representation is refused before it is read',
+  (name) => {
+    const other = Record({ other: 0 })()
+    expect(() => marks[name].isWithin(stateBased[name].initial, other)).toThrow('not in the representation')
+  },
+)

@@ -5,7 +5,7 @@
  *
  * Source: the `compare` functions of Shapiro et al., INRIA RR-7506 (2011), section 3.
  */
-import { List, Map, Set } from 'immutable'
+import { isCollection, isList, isMap, isRecord, isSet, List, Map, Set } from 'immutable'
 import type { NodeId } from '../../kernel/index.js'
 import { type Dot, type Dotted, dotted } from './types/dotted.js'
 import type { StateBasedName, Update } from './types/index.js'
@@ -113,24 +113,58 @@ const list: Marks<Rga> = {
     a.every((one) => b.some((other) => other.time.equals(one.time) && (other.isRemoved || !one.isRemoved))),
 }
 
+const addWinsSet = dottedMarks(
+  ({ value }) => String(value),
+  (element, { value }) => element === String(value),
+)
+const orMap = dottedMarks(
+  ({ key, value }) => Entry({ key: key!, value: value! }),
+  (entry, { key }) => entry.key === key,
+)
+
+/** Whether a value has the representation that the marks read. */
+type Shape = (value: unknown) => boolean
+
+const anything: Shape = () => true
+const collection =
+  (isKind: Shape, element = anything): Shape =>
+  (value) =>
+    isKind(value) && isCollection(value) && (value.isEmpty() || element(value.first()))
+const record =
+  (fields: { readonly [field: string]: Shape }): Shape =>
+  (value) =>
+    isRecord(value) &&
+    Object.entries(fields).every(([field, shape]) => value.has(field) && shape(value.get(field as never)))
+
+const counts = collection(isMap, (count) => typeof count === 'number')
+const time = record({ count: anything, replica: anything })
+const register = record({ time })
+const dots = (item: Shape): Shape => record({ live: collection(isMap, item), seen: isSet })
+
+/** Reading a field that a Record lacks would end the whole check, so another representation is refused before that. */
+function forShape<S>(shape: Shape, { markOf, isWithin }: Marks<S>): Marks<unknown> {
+  const known = (state: unknown): S => {
+    if (!shape(state)) throw new TypeError('the state is not in the representation that marks.ts reads')
+    return state as S
+  }
+  return {
+    markOf: (state, update, at) => markOf(known(state), update, at),
+    isWithin: (a, b) => isWithin(known(a), known(b)),
+  }
+}
+
 export const marks: Readonly<Record<StateBasedName, Marks<unknown>>> = {
-  'g-counter': gCounter,
-  'pn-counter': pnCounter,
-  'g-set': gSet,
-  '2p-set': twoPhaseSet,
-  'or-set': orSet,
-  'add-wins-set': dottedMarks(
-    ({ value }) => String(value),
-    (element, { value }) => element === String(value),
-  ),
-  'lww-register': lwwRegister,
-  'mv-register': mvRegister,
-  'lww-map': lwwMap,
-  'or-map': dottedMarks(
-    ({ key, value }) => Entry({ key: key!, value: value! }),
-    (entry, { key }) => entry.key === key,
-  ),
-  list,
+  'g-counter': forShape(counts, gCounter),
+  'pn-counter': forShape(record({ up: counts, down: counts }), pnCounter),
+  'g-set': forShape(isSet, gSet),
+  '2p-set': forShape(record({ added: isSet, removed: isSet }), twoPhaseSet),
+  'or-set': forShape(record({ additions: isMap, removed: isSet }), orSet),
+  'add-wins-set': forShape(dots(anything), addWinsSet),
+  'lww-register': forShape(register, lwwRegister),
+  'mv-register': forShape(collection(isSet, record({ vector: counts })), mvRegister),
+  'lww-map': forShape(collection(isMap, register), lwwMap),
+  'or-map': forShape(dots(record({ key: anything })), orMap),
+  list: forShape(collection(isList, record({ element: anything, time, isRemoved: anything })), list),
 }
 
 /** Whether the state or mark `b` has every update that `a` has. */
