@@ -33,7 +33,8 @@ export function recombinedWorkloads(samples: readonly ClientLists[]): fc.Arbitra
   const usable = samples.filter((sample) => sample.flat().length > 0)
   if (usable.length === 0) return fc.constant(samples[0] ?? [])
   const sample = fc.constantFrom(...usable)
-  return fc.tuple(sample, sample).chain((pair) => {
+  const repeatable = repeatedOperationsIn(usable)
+  const workloads = fc.tuple(sample, sample).chain((pair) => {
     const items = pair.flat(2)
     const targets = items.flatMap((item) => (isOperation(item) && item.at !== undefined ? [item.at] : []))
     const item = fc
@@ -45,6 +46,41 @@ export function recombinedWorkloads(samples: readonly ClientLists[]): fc.Arbitra
       .array(fc.array(item, { minLength: 1, maxLength: operations }), { minLength: 1, maxLength: clients })
       .map((lists) => withoutRepeatedValues(lists, pair))
   })
+  // Distinct values tell a history checker more, so half of the workloads keep them.
+  if (repeatable.size === 0) return workloads
+  return fc.oneof(
+    workloads,
+    workloads.chain((lists) => withRepeatedValues(lists, repeatable)),
+  )
+}
+
+/** A value with parts, such as a transaction, may repeat only if it writes nothing. */
+const hasPlainValue = (item: unknown): item is Operation =>
+  isOperation(item) && ['number', 'string'].includes(typeof item.value)
+
+/** The `f` of each operation that some sample repeats with the same key and value. The model is known to allow that. */
+function repeatedOperationsIn(samples: readonly ClientLists[]): Set<string> {
+  const repeated = samples.flatMap((sample) => {
+    const operations = sample.flat().filter(hasPlainValue)
+    const ids = operations.map(identityOf)
+    return operations.filter((_, i) => ids.indexOf(ids[i]) < i)
+  })
+  return new Set(repeated.map(({ f }) => f))
+}
+
+/** Half of the repeatable operations take the first value of their `f` and key. */
+function withRepeatedValues(lists: ClientLists, repeatable: ReadonlySet<string>): fc.Arbitrary<ClientLists> {
+  const valued = lists
+    .flat()
+    .filter(hasPlainValue)
+    .filter(({ f }) => repeatable.has(f))
+  const choicesFor = (item: unknown): fc.Arbitrary<unknown> => {
+    const own = valued.find((each) => each === item)
+    if (own === undefined) return fc.constant(item)
+    const { value } = valued.find(({ f, key }) => f === own.f && key === own.key)!
+    return fc.constantFrom(own, { ...own, value })
+  }
+  return fc.tuple(...lists.map((items) => fc.tuple(...items.map(choicesFor))))
 }
 
 /** Identifies what an item writes; `undefined` for an operation without a value, which may repeat freely. */
