@@ -87,6 +87,18 @@ const general: Config = {
   faults: { crash: 2, restart: 2, partition: 1, pause: 1, clock: 1 },
 }
 
+/** Two leaders write the same value, and a value returns after another one. */
+const repeatedValues: Config = {
+  ...general,
+  clients: [
+    [write(1, 1), write(1, 1), read(1)],
+    [write(1, 2), write(2, 2), write(1, 2)],
+    [write(2, 3), read(3)],
+  ],
+  // Equal values would hide the anomalies of a clock that jumps.
+  faults: { ...general.faults, clock: 0 },
+}
+
 export const generalConfigs = {
   general,
   'general-ring': { ...general, topology: 'ring' },
@@ -101,6 +113,19 @@ export const generalConfigs = {
       [add('eggs', 3), readCart(3)],
     ],
   },
+  'general-repeated-values': repeatedValues,
+  'general-equal-siblings': { ...repeatedValues, conflicts: 'siblings' },
+} satisfies Record<string, Config>
+
+export const addedConfigs = {
+  /** The only leader of a ring is its own successor. */
+  'sole-leader': {
+    ...ring,
+    leaders: 1,
+    clients: [[1, 1, 2].map((value) => ({ ...write(value, 1), at: 'leader' })), [{ ...read(1), at: 'leader' }]],
+    faults: { crash: 1, restart: 1 },
+  },
+  ...generalConfigs,
 } satisfies Record<string, Config>
 
 export const configs = {
@@ -155,7 +180,7 @@ export const configs = {
     ],
     faults: { crash: 1, restart: 1 },
   },
-  ...generalConfigs,
+  ...addedConfigs,
 } satisfies Record<string, Config>
 
 export const fields: Fields<Config> = {

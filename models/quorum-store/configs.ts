@@ -97,6 +97,30 @@ export const generalConfigs = {
     versions: 'own',
     clients: [[write(1), read], [write(2), read], [write(3), read], [unreadWrite]],
   },
+  /** A write may repeat the value that a replica holds, and must still supersede the writes before it. */
+  'general-repeated-values': {
+    ...general,
+    clients: [
+      [write(1), write(1), write(2), read],
+      [write(1), read],
+    ],
+  },
+} satisfies Record<string, Config>
+
+export const addedConfigs = {
+  /** The coordinator is its own quorum. The key is read before its first write, and returns to an earlier value. */
+  'sole-replica': {
+    ...abd,
+    replicas: 1,
+    readQuorum: 1,
+    writeQuorum: 1,
+    clients: [
+      [write(0), write(1), write(0)],
+      [read, read],
+    ],
+    faults: { crash: 1, restart: 1 },
+  },
+  ...generalConfigs,
 } satisfies Record<string, Config>
 
 /** R + W > N in every configuration except those named `weak`. */
@@ -158,7 +182,7 @@ export const configs = {
   'read-all-two-writers': { ...majority, replicas: 2, writeQuorum: 1, clients: [[write(1), read], [write(2)]] },
   /** A write-back that waited for only R replicas could be missed by the next read. */
   'abd-write-all': { ...abd, replicas: 2, readQuorum: 1, clients: [[write(1)], [read, read]] },
-  ...generalConfigs,
+  ...addedConfigs,
 } satisfies Record<string, Config>
 
 export const fields: Fields<Config> = {

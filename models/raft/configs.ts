@@ -109,8 +109,32 @@ const general = {
   timeouts: 6,
 } satisfies Config
 
-export const addedConfigs = {
+export const sampledConfigs = {
   'general-pre-vote': { ...general, preVote: true, reads: 'read-index', timeouts: 10 },
+  /** Entries with equal commands are still different entries, also if one overwrites the other. */
+  'general-repeated-values': {
+    ...general,
+    clients: [
+      at('server1', write(1), write(1), write(2), write(1), read, write(2), read),
+      at('server1', write(1), read, write(1), read),
+      at('server2', write(1), write(1), read, write(2), write(1), read),
+    ],
+  },
+} satisfies Record<string, Config>
+
+export const addedConfigs = {
+  ...sampledConfigs,
+  /** The server is its own majority, so no response ever triggers an election, a commit or a read. */
+  'sole-server': {
+    ...pair,
+    servers: 1,
+    first: null,
+    heartbeats: false,
+    reads: 'read-index',
+    clients: [[write(0), write(0)], [read]],
+    faults: { crash: 1, restart: 1 },
+    timeouts: 2,
+  },
 } satisfies Record<string, Config>
 
 export const configs = {

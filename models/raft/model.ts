@@ -15,7 +15,7 @@
 import { List } from 'immutable'
 import { nodeAt } from '../shared/requests.js'
 import { answered, ask, begin, Clerk, invoked, requested } from './clients.js'
-import { addedConfigs, configs, conflict, fields, simplerConfigs } from './configs.js'
+import { addedConfigs, configs, conflict, fields, sampledConfigs, simplerConfigs } from './configs.js'
 import { preVote, vote } from './core/election.js'
 import { NoOp } from './core/log.js'
 import { isLate } from './core/messages.js'
@@ -71,7 +71,7 @@ export const raft = protocol({
   cluster: ({ servers, access, clients }) => ({ server: servers, clerk: access === 'clerk' ? clients.length : 0 }),
   configs,
   addedConfigs,
-  sampledConfigs: addedConfigs,
+  sampledConfigs,
   fields,
   conflict: (config) =>
     config.lease === undefined && !config.faults.clock

@@ -39,8 +39,14 @@ function testAlone(suite: Suite, cases: readonly Case[]): void {
 }
 
 describe('two-phase commit', () => {
-  const { variant } = vocabularyOf(commit.twoPhaseCommit)
+  const { variant, next } = vocabularyOf(commit.twoPhaseCommit)
   const voteInMemory = variant(commit.twoPhaseCommit, 'vote-in-memory', { participant: { durable: ['decision'] } })
+  const obeysLatest = variant(commit.impatientParticipant, 'obeys-latest', {
+    participant: {
+      obsolete: () => false,
+      receive: { decide: (state, { decision }) => next(state.set('decision', decision)) },
+    },
+  })
   const reopensAbort = variant(commit.twoPhaseCommit, 'reopens-abort', (original) => ({
     participant: {
       receive: {
@@ -53,6 +59,7 @@ describe('two-phase commit', () => {
   testAlone(twoPhaseCommitSuite, [
     ['a vote is never changed', voteInMemory, 'coordinator-lost'],
     ["a participant's decision is never changed", reopensAbort, 'coordinator-lost'],
+    ['no participant reverses its decision', obeysLatest, 'coordinator-lost'],
     ["the coordinator's decision is never changed", commit.decisionNotLogged, 'coordinator-lost'],
     ['refines specs/transaction-commit', reopensAbort, 'coordinator-lost'],
     ...twoPhaseCommitSuite.variants.map(

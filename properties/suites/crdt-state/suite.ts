@@ -106,7 +106,7 @@ export const crdtStateSuite = catalogueSuite(
   [
     // The lemmas are exact, but compare states or recognise updates in them, so they assume each type's representation.
     lemma(matchesUpdates),
-    lemma(crdt.strongConvergence()),
+    lemma(crdt.strongConvergence({ only: ({ replicas }) => replicas > 1 })),
     lemma(monotonicState<View>()),
     lemma(crdt.causalDelivery()),
     lemma(converges),

@@ -4,6 +4,7 @@ import { orchestratedSaga } from '../../../models/orchestrated-saga/index.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { sometimes } from '../../kinds/property.js'
 import { everyClientGetsResponse } from '../../oracles/client-responses.js'
+import { lemma } from '../../oracles/lemma.js'
 import {
   canPay,
   canReserve,
@@ -62,7 +63,7 @@ export const orchestratedSagaSuite = catalogueSuite(
     chargesOnce,
     refundsOnce,
     noRefundAfterPivot,
-    compensationsAreReversed,
+    lemma(compensationsAreReversed),
     responseMatchesOutcome,
     walletMatchesCharges,
     stockIsNotOversold,

@@ -222,7 +222,8 @@ export const quorumStoreSuite = catalogueSuite(
           view.history.some(({ f, type, value }) => f === 'write' && type === 'info' && reads(view).includes(value!)),
         {
           title: 'a write with an unknown outcome is read',
-          only: (config) => mayAbandonWrites(config) && canFindWrites(config),
+          // A write that its coordinator completes alone cannot be interrupted.
+          only: (config) => mayAbandonWrites(config) && canFindWrites(config) && quorumOf('write', config) > 1,
         },
       ),
     ),

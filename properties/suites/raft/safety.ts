@@ -74,6 +74,9 @@ function falseMatch(a: Log, b: Log): number | undefined {
   return undefined
 }
 
+/** False only for a sole server. A protocol that reuses these properties may count its servers in another field. */
+const hasPairs = (config: unknown): boolean => (config as { readonly servers?: unknown }).servers !== 1
+
 /** An invariant of each ordered pair of servers, from a function that describes its violation. */
 export function ofEachPair<View extends ClusterView>(
   name: string,
@@ -88,7 +91,7 @@ export function ofEachPair<View extends ClusterView>(
     serversOf(view, read).flatMap((a, _, all) =>
       all.flatMap((b) => (a === b ? [] : (find(a.server, b.server, a.id, b.id, view) ?? []))),
     )
-  return always<View>(name, holds, { explain })
+  return always<View>(name, holds, { only: hasPairs, explain })
 }
 
 export function logMatching<View extends ClusterView>(read: Reader<View>): Property<View> {
@@ -104,7 +107,7 @@ export function logMatching<View extends ClusterView>(read: Reader<View>): Prope
     serversOf(view, read).flatMap((a, i, all) =>
       all.slice(i + 1).flatMap((b) => describe([a.id, b.id], falseMatch(a.server.log, b.server.log))),
     )[0]!
-  return always<View>('log matching', holds, { explain })
+  return always<View>('log matching', holds, { only: hasPairs, explain })
 }
 
 export function leaderCompleteness<View extends ClusterView>(read: Reader<View>): Property<View> {

@@ -6,7 +6,7 @@ import * as model from '../../../models/two-phase-commit/index.js'
 import { type Decision, twoPhaseCommit } from '../../../models/two-phase-commit/index.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { leadsTo } from '../../kinds/liveness.js'
-import { writtenOnce } from '../../kinds/node-steps.js'
+import { forEachNodeStep, writtenOnce } from '../../kinds/node-steps.js'
 import { always, finallyHolds, none, sometimes } from '../../kinds/property.js'
 import { refines } from '../../kinds/refinement.js'
 import { everyStep } from '../../kinds/step.js'
@@ -112,6 +112,15 @@ const responseMatchesDecision = always<View>('the client is told what the partic
   },
 })
 
+/** A participant may forget its decision and learn it again, as in presumed commit. */
+const neverReversed = everyStep<View>(
+  'no participant reverses its decision',
+  forEachNodeStep<View, 'participant'>(
+    'participant',
+    (before, after) => before.decision === null || after.decision === null || after.decision === before.decision,
+  ),
+)
+
 function resourceManagerState({ vote, decision }: View['nodes']['participant'][number]) {
   if (decision !== null) return decision === 'commit' ? 'committed' : 'aborted'
   return vote === 'yes' ? 'prepared' : 'working'
@@ -164,7 +173,7 @@ const terminates = leadsTo<View>(
   (view) => !isBlocked(view),
   {
     title: 'every prepared participant eventually decides, if crashed nodes restart',
-    only: ({ faults = {} }) => !mayStayCutOff(faults),
+    only: (config) => mayPrepare(config) && !mayStayCutOff(config.faults ?? {}),
     searchedIn: ({ participants }) => participants < 3,
     fairness: { weak: ['deliver', 'timeout', 'invoke', 'restart', 'heal', 'resume'] },
     limitation: BLOCKING,
@@ -185,7 +194,8 @@ export const twoPhaseCommitSuite = catalogueSuite(
     lemma(votesAreValid),
     responseMatchesDecision,
     lemma(everyStep<View>('a vote is never changed', writtenOnce('participant', 'vote'))),
-    everyStep<View>("a participant's decision is never changed", writtenOnce('participant', 'decision')),
+    neverReversed,
+    lemma(everyStep<View>("a participant's decision is never changed", writtenOnce('participant', 'decision'))),
     lemma(everyStep<View>("the coordinator's decision is never changed", writtenOnce('coordinator', 'decision'))),
     lemma(implementsTransactionCommit),
     unblocked,
