@@ -4,6 +4,7 @@ import { testCases } from './cases.js'
 const SUBJECTS = [
   'catalogue',
   'causes',
+  'changes',
   'consumers',
   'contracts',
   'deep',

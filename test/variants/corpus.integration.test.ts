@@ -66,11 +66,13 @@ const familiesOf = (designs: readonly Design[]): string[] => [...new Set(designs
 const firstOfEachFamily = (designs: readonly Design[]): Design[] =>
   familiesOf(designs).map((family) => designs.find((design) => design.family === family)!)
 
-test('every file has an answer, and every family has a correct design and a bug', () => {
+test('every file has an answer, and every family with a bug has a correct design', () => {
   const files = readdirSync(CORPUS).filter((name) => !name.startsWith('corpus.'))
   expect(DESIGNS.map(({ file }) => file).sort()).toEqual(files.sort())
-  expect(familiesOf(bugs)).toHaveLength(7)
-  expect(familiesOf(correct.filter(({ needsWaiver }) => !needsWaiver))).toEqual(familiesOf(bugs))
+  expect(familiesOf(bugs)).toHaveLength(8)
+  expect(familiesOf(correct.filter(({ needsWaiver }) => !needsWaiver))).toEqual(
+    expect.arrayContaining(familiesOf(bugs)),
+  )
 })
 
 describe('a correct design', TIMEOUT, () => {

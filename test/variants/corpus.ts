@@ -1,6 +1,6 @@
 /**
- * Published optimisations and bugs of the seven main families, each with its right answer (model-labelled). A `.ts` file
- * is a variant, and a `.diff` edits the copy that `faultline init --from` writes. Each file says what it changes.
+ * Published optimisations and bugs of the seven main families and two others, each with its right answer (model-labelled).
+ * A `.ts` file is a variant, and a `.diff` edits the copy that `faultline init --from` writes. Each file says what it changes.
  */
 
 export interface Design {
@@ -19,9 +19,14 @@ export const DESIGNS: readonly Design[] = [
   { file: 'raft-flexible-quorums.ts', family: 'raft', answer: 'correct', config: 'four-nodes', needsWaiver: true },
   { file: 'raft-early-commit.ts', family: 'raft', answer: 'correct', config: 'general' },
   { file: 'bug-raft-read-commits.ts', family: 'raft', answer: 'bug', config: 'general-pre-vote' },
+  { file: 'raft-durable-commit.ts', family: 'raft', answer: 'correct', config: 'crashes' },
+  { file: 'raft-linger.ts', family: 'raft', answer: 'correct', config: 'logged-read' },
+  { file: 'bug-raft-vote-cleared-waived.ts', family: 'raft', answer: 'bug', config: 'figure-8' },
   { file: 'quorum-fast-read.ts', family: 'quorum-store', answer: 'correct', config: 'general-lww' },
   { file: 'quorum-digest-read.ts', family: 'quorum-store', answer: 'correct', config: 'general-lww' },
   { file: 'bug-quorum-local-answer.diff', family: 'quorum-store', answer: 'bug', config: 'majority' },
+  { file: 'quorum-hedged-read.ts', family: 'quorum-store', answer: 'correct', config: 'majority' },
+  { file: 'bug-quorum-same-value.ts', family: 'quorum-store', answer: 'bug', config: 'general-repeated-values' },
   { file: 'leaders-hybrid-clock.ts', family: 'multi-leader', answer: 'correct', config: 'question' },
   { file: 'leaders-site-priority.ts', family: 'multi-leader', answer: 'trade', config: 'last-write-wins' },
   { file: 'bug-leaders-birth-time.diff', family: 'multi-leader', answer: 'bug', config: 'last-write-wins' },
@@ -29,13 +34,31 @@ export const DESIGNS: readonly Design[] = [
   { file: 'crdt-push-pull.ts', family: 'crdt-state', answer: 'correct', config: 'general-lww-register' },
   { file: 'crdt-causal-length-set.diff', family: 'crdt-state', answer: 'trade', config: 'cl-set' },
   { file: 'bug-crdt-merge-drops-time.diff', family: 'crdt-state', answer: 'bug', config: 'lww-register' },
+  { file: 'crdt-digest-first.ts', family: 'crdt-state', answer: 'correct', config: 'lww-register' },
+  { file: 'crdt-dotted-register.diff', family: 'crdt-state', answer: 'correct', config: 'mv-register', needsWaiver: true },
+  { file: 'bug-crdt-slot-zero.ts', family: 'crdt-state', answer: 'bug', config: 'general' },
   { file: 'saga-reserve-first.diff', family: 'order-saga', answer: 'correct', config: 'confirmed-last', needsWaiver: true },
   { file: 'saga-eager-outbox.diff', family: 'order-saga', answer: 'correct', config: 'confirmed-last' },
   { file: 'bug-saga-failure-ignored.diff', family: 'order-saga', answer: 'bug', config: 'as-written' },
+  { file: 'saga-parallel-steps.diff', family: 'order-saga', answer: 'correct', config: 'confirmed-last', needsWaiver: true },
+  { file: 'saga-retry-decline.ts', family: 'order-saga', answer: 'correct', config: 'confirmed-last' },
+  { file: 'bug-saga-payment-retried.ts', family: 'order-saga', answer: 'bug', config: 'general' },
+  { file: 'bug-saga-waived-late-reserve.diff', family: 'order-saga', answer: 'bug', config: 'general' },
   { file: 'commit-cooperative.ts', family: 'two-phase-commit', answer: 'correct', config: 'coordinator-lost' },
   { file: 'commit-read-only.diff', family: 'two-phase-commit', answer: 'correct', config: 'willing', needsWaiver: true },
   { file: 'bug-commit-restart-aborts.ts', family: 'two-phase-commit', answer: 'bug', config: 'willing' },
+  { file: 'commit-unforced-record.ts', family: 'two-phase-commit', answer: 'correct', config: 'willing', needsWaiver: true },
+  { file: 'commit-last-agent.ts', family: 'two-phase-commit', answer: 'trade', config: 'coordinator-lost' },
+  { file: 'bug-commit-record-expires.ts', family: 'two-phase-commit', answer: 'bug', config: 'general' },
+  { file: 'bug-commit-one-phase.ts', family: 'two-phase-commit', answer: 'bug', config: 'sole-unwilling' },
   { file: 'sink-high-water-mark.ts', family: 'idempotent-sink', answer: 'correct', config: 'orders' },
   { file: 'sink-batches.diff', family: 'idempotent-sink', answer: 'correct', config: 'orders' },
   { file: 'bug-sink-resume-skips.diff', family: 'idempotent-sink', answer: 'bug', config: 'orders' },
+  { file: 'sink-parallel.ts', family: 'idempotent-sink', answer: 'correct', config: 'orders-lossy' },
+  { file: 'sink-async-insert.ts', family: 'idempotent-sink', answer: 'correct', config: 'orders' },
+  { file: 'bug-sink-commits-ahead.ts', family: 'idempotent-sink', answer: 'bug' },
+  { file: 'orchestrated-refund-queue.ts', family: 'orchestrated-saga', answer: 'correct', config: 'lossy' },
+  { file: 'orchestrated-parallel-undo.ts', family: 'orchestrated-saga', answer: 'correct', config: 'calm', needsWaiver: true },
+  { file: 'bug-orchestrated-pays-double.ts', family: 'orchestrated-saga', answer: 'bug', config: 'calm' },
+  { file: 'table-list-first.ts', family: 'optimistic-commit', answer: 'correct', config: 'write-serializable' },
 ]
