@@ -17,8 +17,8 @@ export interface StepFilter {
 /** Why a line cannot be followed. */
 export interface LineObstacle {
   readonly text: string
-  /** Set if it only keeps searches finite, so that it says nothing about the design. */
-  readonly isLimit?: true
+  /** Set if it says nothing about the design: it only keeps searches finite, or may be a mistake in the line. */
+  readonly doubt?: 'limit' | 'undecided'
 }
 
 /** Creates the error for a mistake in the line at hand. */

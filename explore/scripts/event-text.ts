@@ -1,6 +1,6 @@
 /** Writes an event, or a part of one, in the terms that a line uses for it. */
 
-import { listText } from '../../kernel/base/index.js'
+import { getOrInsert, listText } from '../../kernel/base/index.js'
 import { type Json, toJson } from '../../kernel/index.js'
 import { shortValueWords } from '../../traces/render/index.js'
 import type { EventPattern } from './dialect.js'
@@ -36,4 +36,22 @@ export function partialEventText(event: EventPattern, isDetailed: boolean): stri
     ...after('with the bridge', event.bridge),
     ...(choices.length === 0 ? [] : [`with the choice ${listText(choices, 'or')}`]),
   ].join(' ')
+}
+
+/** Steps that differ only in their node share a text: `timeout election at server1, server2`. */
+export function briefStepTexts(steps: readonly EventPattern[]): string[] {
+  const alike = new Map<string, EventPattern[]>()
+  for (const step of steps)
+    getOrInsert(alike, partialEventText({ ...step, to: undefined, node: undefined }, false), () => []).push(step)
+  return [...alike.values()].map((group) => {
+    const joined = (field: string): string | undefined =>
+      [...new Set(group.map((step) => step[field]))].join(', ') || undefined
+    return partialEventText({ ...group[0], to: joined('to'), node: joined('node') }, false)
+  })
+}
+
+/** Faults are many and alike, so only their types are named. */
+export function briefFaultTexts(types: readonly string[]): string[] {
+  const distinct = [...new Set(types)]
+  return distinct.length === 0 ? [] : [`the ${distinct.length === 1 ? 'fault' : 'faults'} ${listText(distinct)}`]
 }

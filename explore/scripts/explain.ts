@@ -16,7 +16,7 @@ const SENTENCE_LENGTH_MAX = 80
 export function explainScript(
   script: AnyScript,
   { dialect, lines }: BoundScript,
-  { run, lineEnds }: SearchOutcome,
+  { run, lineEnds, startsOfLine }: SearchOutcome,
   verdict: { readonly verdict: string; readonly reason?: string },
 ): ExplanationSentence[] {
   const line = script.lines[lineEnds.length]
@@ -27,6 +27,9 @@ export function explainScript(
   if ('pattern' in line) return [...followed, ...possibleSentences(run, dialect, line.pattern)]
   return [
     ...followed,
+    ...(startsOfLine > 1 && lineEnds.length > 0 && verdict.verdict === 'invalid'
+      ? [sentence('The other ways to follow those lines were tried too')]
+      : []),
     ...valueSentences(valuesRead(run, line.until), `Before line ${lineEnds.length + 1}, `),
     ...flowSentences(run, dialect, lines[lineEnds.length]!),
   ]

@@ -112,7 +112,7 @@ class Follower implements BoundScript {
     if (end === 'stop') return notFollowed(failedLine, 'interrupted', 'the search was stopped')
     const obstacle =
       'pattern' in line ? dialect.findObstacle(line.pattern, run.last, this.#refusal(lineEnds.length)) : undefined
-    if (obstacle?.isLimit) return notFollowed(failedLine, 'limit', obstacle.text)
+    if (obstacle?.doubt !== undefined) return notFollowed(failedLine, obstacle.doubt, obstacle.text)
     // A state in which a condition throws counts as one that does not satisfy it, which is only a guess.
     if (this.#unanswered !== undefined) return notFollowed(failedLine, 'undecided', this.#unanswered)
     if (end === 'states') {

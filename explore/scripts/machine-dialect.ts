@@ -28,7 +28,7 @@ export class MachineDialect implements ScriptDialect {
   constructor(private readonly system: System) {
     this.#plain = machineOf(system).system
     if (this.#plain.constraint !== undefined)
-      this.limit = { text: "no way was found within the machine's constraint, which may hide one", isLimit: true }
+      this.limit = { text: "no way was found within the machine's constraint, which may hide one", doubt: 'limit' }
   }
 
   eventFilter(pattern: EventPattern, refuse: LineError): StepFilter {

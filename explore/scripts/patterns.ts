@@ -42,23 +42,28 @@ function fieldsOf(value: unknown): ReadonlyMap<string, unknown> | undefined {
   return isPlainObject(value) ? new Map(Object.entries(value)) : undefined
 }
 
-/** Finds a field of the pattern that none of the values has, although they have one with nearly its name. */
-export function findTypoInPattern(
+/** Finds a field of the pattern that none of the values has, and the one that it may stand for. */
+export function findAbsentField(
   pattern: unknown,
   values: readonly unknown[],
-): { readonly given: string; readonly meant: string } | undefined {
-  if (!isPlainObject(pattern)) return undefined
+): { readonly given: string; readonly meant: string | undefined } | undefined {
   // The keys of a map are data, and may well be absent.
   const records = values.flatMap((value) => (isKeyed(value) ? [] : (fieldsOf(value) ?? [])))
+  if (!isPlainObject(pattern) || records.length === 0) return undefined
   const known = [...new Set(records.flatMap((fields) => [...fields.keys()]))]
   for (const [given, part] of Object.entries(pattern)) {
-    const meant = known.includes(given) ? undefined : nearestName(given, known)
-    if (meant !== undefined) return { given, meant }
-    const nested = findTypoInPattern(
+    if (part !== undefined && !known.includes(given)) return { given, meant: findMeantName(given, known) }
+    const nested = findAbsentField(
       part,
       records.map((fields) => fields.get(given)),
     )
     if (nested !== undefined) return nested
   }
   return undefined
+}
+
+/** Names that differ only in their numbers, such as `slot1` and `slot2`, are no misspellings of each other. */
+export function findMeantName(given: string, known: readonly string[]): string | undefined {
+  const lettersOf = (name: string): string => name.replaceAll(/\d+/g, '')
+  return known.some((name) => lettersOf(name) === lettersOf(given)) ? undefined : nearestName(given, known)
 }

@@ -1,7 +1,7 @@
 /** The lines of a protocol's script, which include those of a simulation's. */
 
 import { type EventDefinition, KINDS } from '../../kernel/base/events/index.js'
-import { getOrInsert, listText } from '../../kernel/base/index.js'
+import { getOrInsert, shownNames } from '../../kernel/base/index.js'
 import {
   type ChosenEvent,
   catchModelError,
@@ -14,30 +14,39 @@ import {
   timeoutEvent,
   timerOf,
 } from '../../kernel/index.js'
-import { isDeliverable, stepEventKey, stepEventOf } from '../../kernel/system/index.js'
+import { ADJACENT_CHOICE, isDeliverable, stepEventKey, stepEventOf } from '../../kernel/system/index.js'
 import { normalise } from '../state-space/normal.js'
 import type { ScriptDialect, EventPattern, LineError, LineObstacle, StepFilter } from './dialect.js'
-import { partialEventText } from './event-text.js'
-import { findTypoInPattern, matchesInAnyOrder, matchesPattern } from './patterns.js'
+import { briefFaultTexts, briefStepTexts, partialEventText } from './event-text.js'
+import { findAbsentField, findMeantName, matchesInAnyOrder, matchesPattern } from './patterns.js'
 import { expectEventNames, expectNode } from './protocol-names.js'
 import { findNodeObstacle, findSpentBudget, findUndeliverable } from './protocol-obstacles.js'
 
 /** Deliveries, client operations and the steps of real code need no line. Whatever has a budget does, and so does time. */
 const isFlow = ({ budget, kind }: EventDefinition): boolean => budget === null && kind !== EVENT.tick
 
+/** The fields of an event that hold a value of the model, each with the field that says which kind of value it is. */
+const TAGS = { message: 'type', operation: 'f', timer: 'type' } as const
+
 export class ProtocolDialect implements ScriptDialect {
   /** By `stepEventKey`. */
   readonly #events = new Map<number, EventPattern>()
+  /** For each line that names a choice: the labels that its events had. */
+  readonly #offeredChoices = new Map<EventPattern, Set<string>>()
 
   constructor(private readonly system: System) {}
 
   eventFilter(pattern: EventPattern, refuse: LineError): StepFilter {
     expectEventNames(this.system.cluster, pattern, refuse)
-    const { choice } = pattern
-    return {
-      allowsEvent: this.#memoised((given, event) => this.#matches(pattern, given, event)),
-      allowsAlternative: (state, chosen) => choice === undefined || this.#choiceOf(state, chosen) === choice,
+    const allowsEvent = this.#memoised((given, event) => this.#matches(pattern, given, event))
+    if (pattern.choice === undefined) return { allowsEvent }
+    const offered = getOrInsert(this.#offeredChoices, pattern, () => new Set<string>())
+    const allowsAlternative = (state: State, chosen: ChosenEvent): boolean => {
+      const choice = this.#choiceOf(state, chosen)
+      if (choice !== undefined) offered.add(choice)
+      return choice === pattern.choice
     }
+    return { allowsEvent, allowsAlternative }
   }
 
   flowFilter(among: readonly string[] | undefined, refuse: LineError): StepFilter {
@@ -55,10 +64,17 @@ export class ProtocolDialect implements ScriptDialect {
 
   #eventOf(state: State, event: number): EventPattern {
     const key = stepEventKey(this.system, state, event)
-    return getOrInsert(this.#events, key, () => ({ ...stepEventOf(this.system, key) }))
+    return getOrInsert(this.#events, key, () => {
+      const found = stepEventOf(this.system, key)
+      // A handler finds the sender in its message, so a line may name it there.
+      return 'message' in found ? { ...found, message: { from: found.from, ...found.message } } : { ...found }
+    })
   }
 
   #choiceOf(state: State, chosen: ChosenEvent): string | undefined {
+    // With nothing behind the original, its copy is both adjacent and last, and has no label in a schedule.
+    if (kindOf(chosen.event) === EVENT.duplicate && this.system.alternativeCount(state, chosen.event) === 1)
+      return ADJACENT_CHOICE
     const event = describe(this.system, state, chosen)
     return 'choice' in event ? event.choice : undefined
   }
@@ -98,21 +114,39 @@ export class ProtocolDialect implements ScriptDialect {
 
   findObstacle(pattern: EventPattern, state: State, refuse: LineError): LineObstacle | undefined {
     const { system } = this
-    const type = (pattern.message as EventPattern | undefined)?.type
-    const seen = [...this.#events.values()].filter(
-      ({ message }) => type === undefined || (message as EventPattern | undefined)?.type === type,
-    )
-    for (const field of ['message', 'operation', 'timer']) {
-      const values = seen.map((event) => event[field])
-      const typo = findTypoInPattern(pattern[field], values)
-      if (typo) throw refuse(`expected a field of the ${field}, got ${typo.given}; did you mean ${typo.meant}?`)
-    }
     const isMeant = (event: number): boolean => this.#matches(pattern, this.#eventOf(state, event), event)
     return (
+      this.#findAbsentField(pattern, refuse) ??
+      this.#findAbsentChoice(pattern, refuse) ??
       findSpentBudget(system, pattern, state) ??
       findNodeObstacle(system, pattern, state) ??
       findUndeliverable(system, pattern, state, isMeant)
     )
+  }
+
+  /** Only the messages themselves tell which fields they have. An optional one is legitimate, but so rare that it proves nothing. */
+  #findAbsentField(pattern: EventPattern, refuse: LineError): LineObstacle | undefined {
+    for (const [field, tag] of Object.entries(TAGS)) {
+      const wanted = (pattern[field] as EventPattern | undefined)?.[tag]
+      const seen = [...this.#events.values()].map((event) => event[field] as EventPattern | undefined)
+      const absent = findAbsentField(
+        pattern[field],
+        seen.filter((value) => wanted === undefined || value?.[tag] === wanted),
+      )
+      if (absent === undefined) continue
+      const { given, meant } = absent
+      if (meant !== undefined) throw refuse(`expected a field of the ${field}, got ${given}; did you mean ${meant}?`)
+      return { text: `no such ${field} has a field ${given}`, doubt: 'undecided' }
+    }
+    return undefined
+  }
+
+  #findAbsentChoice(pattern: EventPattern, refuse: LineError): LineObstacle | undefined {
+    const offered = [...(this.#offeredChoices.get(pattern) ?? [])].sort()
+    if (offered.length === 0) return undefined
+    const meant = findMeantName(String(pattern.choice), offered)
+    if (meant !== undefined) throw refuse(`expected a choice, got ${pattern.choice}; did you mean ${meant}?`)
+    return { text: `its choices are ${shownNames(offered)}` }
   }
 
   patternText(pattern: EventPattern): string {
@@ -131,29 +165,12 @@ export class ProtocolDialect implements ScriptDialect {
     )
   }
 
-  /** Steps that differ only in their node share a text. Faults are many and alike, so only their types are named. */
   briefTexts(state: State, events: readonly number[]): string[] {
-    const nodesByStep = new Map<
-      string,
-      { readonly field: string; readonly rest: EventPattern; readonly nodes: Set<unknown> }
-    >()
-    const faults = new Set<string>()
-    for (const event of events) {
-      const { isFault, type } = KINDS[kindOf(event)]!
-      if (isFault) faults.add(type)
-      else {
-        const { to, node, ...rest } = this.#scheduled(state, event)
-        const field = to === undefined ? 'node' : 'to'
-        getOrInsert(nodesByStep, partialEventText(rest, false), () => ({ field, rest, nodes: new Set() })).nodes.add(
-          to ?? node,
-        )
-      }
-    }
+    const isFault = (event: number): boolean => KINDS[kindOf(event)]!.isFault
+    const steps = events.filter((event) => !isFault(event)).map((event) => this.#scheduled(state, event))
     return [
-      ...[...nodesByStep.values()].map(({ field, rest, nodes }) =>
-        partialEventText({ ...rest, [field]: [...nodes].join(', ') || undefined }, false),
-      ),
-      ...(faults.size === 0 ? [] : [`the ${faults.size === 1 ? 'fault' : 'faults'} ${listText([...faults])}`]),
+      ...briefStepTexts(steps),
+      ...briefFaultTexts(events.filter(isFault).map((event) => KINDS[kindOf(event)]!.type)),
     ]
   }
 
@@ -166,10 +183,10 @@ export class ProtocolDialect implements ScriptDialect {
   }
 }
 
-/** One group is enough to name a partition. Their order counts only if it is one-way. */
+/** A single group is a whole side. Of several, each is a part of a different side. Their order counts only if the partition is one-way. */
 function matchesGroups(wanted: readonly (readonly string[])[], { groups, oneWay }: EventPattern): boolean {
-  const given = groups as readonly (readonly string[])[]
-  const isSame = (a: readonly string[], b: readonly string[] = []): boolean =>
-    a.every((node) => b.includes(node)) && b.every((node) => a.includes(node))
-  return oneWay ? wanted.every((group, i) => isSame(group, given[i])) : matchesInAnyOrder(wanted, given, isSame)
+  const sides = groups as readonly (readonly string[])[]
+  const fits = (group: readonly string[], side: readonly string[] = []): boolean =>
+    group.every((node) => side.includes(node)) && (wanted.length > 1 || side.every((node) => group.includes(node)))
+  return oneWay ? wanted.every((group, i) => fits(group, sides[i])) : matchesInAnyOrder(wanted, sides, fits)
 }

@@ -14,13 +14,16 @@ export function findSpentBudget(system: System, pattern: EventPattern, state: St
   const { kind, spends } = definitionOf(pattern)
   if (kind === EVENT.tick && clock === null) return { text: 'the model has no clock' }
   if (kind === EVENT.tick && state[system.at.time]! >= clock!.horizon)
-    return { text: `it lies beyond the clock's horizon, tick ${clock!.horizon}`, isLimit: true }
+    return { text: `it lies beyond the clock's horizon, tick ${clock!.horizon}`, doubt: 'limit' }
   const name = spends.find((each) => system.budgetLeft(state, each) === 0)
   if (name === undefined) return undefined
   const setting = `${isBound(name) ? 'bounds' : 'faults'}.${name}`
   if (budgets[name] === 0) return { text: `the budget ${setting} is 0` }
   // A budget of faults, or a bound of zero, is an assumption of the design. A positive bound is only a size.
-  return { text: `the budget ${setting} is ${budgets[name]}, and is spent`, ...(isBound(name) && { isLimit: true }) }
+  return {
+    text: `the budget ${setting} is ${budgets[name]}, and is spent`,
+    ...(isBound(name) && { doubt: 'limit' as const }),
+  }
 }
 
 export function findNodeObstacle(system: System, pattern: EventPattern, state: State): LineObstacle | undefined {

@@ -36,7 +36,8 @@ export interface SearchOutcome {
   readonly run: Run
   /** For each of those lines, the length of the run when it ended. */
   readonly lineEnds: readonly number[]
-  /** The states in which the next line was tried. */
+  /** The states in which the next line began, and all in which it was tried. */
+  readonly startsOfLine: number
   readonly statesOfLine: number
 }
 
@@ -47,6 +48,8 @@ const DIVE_STEPS = 200
 
 export class ScriptSearch {
   readonly #seen: Set<string>[]
+  /** By line: the number of states in which it has begun. */
+  readonly #starts: number[]
   /** By line: its positions in the order of discovery, and how many of the first are known to be expanded. */
   readonly #queues: { readonly positions: Position[]; head: number }[]
   /** The order must not depend on a seed, since the verdict has none. */
@@ -60,6 +63,7 @@ export class ScriptSearch {
     private readonly patience = PATIENCE,
   ) {
     this.#seen = script.lines.map(() => new Set())
+    this.#starts = script.lines.map(() => 0)
     this.#queues = script.lines.map(() => ({ positions: [], head: 0 }))
   }
 
@@ -152,6 +156,7 @@ export class ScriptSearch {
     for (; line < lines.length; line++) {
       if (this.#seen[line]!.has(key)) return
       this.#seen[line]!.add(key)
+      if (line !== previous?.line) this.#starts[line]!++
       if (lines[line]!.isOver?.(state) !== true) break
     }
     const position = { line, state, previous, step }
@@ -183,7 +188,13 @@ export class ScriptSearch {
       if (!isIdle) run.take({ event, alternative })
       while (lineEnds.length < line) lineEnds.push(run.length)
     }
-    return { end, run, lineEnds, statesOfLine: this.#seen[furthest.line]?.size ?? 0 }
+    return {
+      end,
+      run,
+      lineEnds,
+      startsOfLine: this.#starts[furthest.line] ?? 0,
+      statesOfLine: this.#seen[furthest.line]?.size ?? 0,
+    }
   }
 }
 

@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { Judge } from '../../explore/index.js'
 import { followScript, type ScriptResult } from '../../explore/scripts/index.js'
 import { System } from '../../kernel/index.js'
+import { twoPhaseCommit } from '../../models/two-phase-commit/index.js'
 import { machineSuite, script } from '../../properties/index.js'
 import { type AnyScript, suiteOf } from '../../properties/internal.js'
 import { erased } from '../protocols.js'
@@ -38,6 +39,7 @@ describe('a line of a protocol', () => {
       [RETRY, delivery({ items: ['pen', 'ink'] }), delivery({ items: List(['pen', 'ink']) })],
     ],
     ['names a set in any order', [delivery({ tags: ['fragile', 'gift'] })]],
+    ['names the sender as a handler sees it', [{ type: 'deliver', message: { from: 'shop' } as never }]],
     ['names a timer', [{ type: 'timeout', timer: 'retry' }]],
     ['names one side of a partition', [{ type: 'partition', groups: [['bank']] }, { type: 'heal' }]],
     ['takes no step if its condition holds already', [{ until: () => true }, { type: 'deliver' }]],
@@ -67,6 +69,10 @@ describe('a line of a protocol', () => {
       'line 3 is impossible: crash at bank cannot happen there, because the budget faults.crash is 1, and is spent',
       [CRASH, { type: 'restart' }, CRASH],
     ],
+    [
+      "line 1 is impossible: deliver with the choice 'refunds' cannot happen there, because its choices are accepts, declines",
+      [{ type: 'deliver', choice: 'refunds' }],
+    ],
     ['line 1 is impossible: lose cannot happen there, because the budget faults.loss is 0', [{ type: 'lose' }]],
     [
       'line 2 is impossible: deliver to bank cannot happen there, because bank is down',
@@ -87,6 +93,27 @@ describe('a line of a protocol', () => {
   test('cannot overtake on a FIFO link', () => {
     const lines: Lines<View> = [RETRY, { type: 'deliver', message: { type: 'charge', attempt: 2 } }]
     expect(summaryOf(follow(lines, paymentsOn({ order: 'fifo' })))).toMatch(/^invalid: line 2 .* FIFO link/)
+  })
+
+  test('may ask for an adjacent copy, even if nothing is behind the original', () => {
+    const judge = new Judge(new System(erased(paymentsOn({ order: 'fifo' })), { faults: { duplication: 1 } }))
+    const story = script<View>('story', [{ type: 'duplicate', choice: 'adjacent' }]) as AnyScript
+    expect(summaryOf(followScript(judge, story, OPTIONS))).toBe('followed')
+  })
+
+  test.each([
+    [[['participant1'], ['coordinator']], 'valid'],
+    [[['participant1', 'participant2']], 'valid'],
+    [[['participant1'], ['participant1']], 'invalid'],
+  ])('names a partition by %j', (groups, verdict) => {
+    const system = new System(erased(twoPhaseCommit), { faults: { partition: 1 } })
+    const story = script<View>('story', [{ type: 'partition', groups }]) as AnyScript
+    expect(followScript(new Judge(system), story, OPTIONS).verdict).toMatchObject({ verdict })
+  })
+
+  test('that fails says if the run shown is one of several', () => {
+    const { trace } = follow([{ type: 'deliver' }, { until: (view) => charges(view) === 2 }])
+    expect(trace.why).toContain('The other ways to follow those lines were tried too.')
   })
 
   test('may name a repeated delivery that the network omits, but not one that it postpones', () => {
@@ -121,6 +148,7 @@ describe('a search that was cut short never says "impossible"', () => {
     ['the budget bounds.timeout is 3, and is spent', () => follow([RETRY, RETRY, RETRY, RETRY])],
     ['the condition of line 1 gave no answer', () => follow([{ until: ({ nodes }) => nodes.bank[1]!.charges > 0 }])],
     ['the condition of line 1 gave no answer', () => follow([{ until: () => undefined as never }])],
+    ['no such message has a field colour', () => follow([{ type: 'deliver', message: { colour: 'red' } as never }])],
     ['a doubt', () => follow([never], payments, 'careless', { findDoubt: () => 'a doubt' })],
     ["the machine's constraint", () => followActions([{ until: ({ visitors }) => visitors === 3 }], houseWith(2))],
   ])('%s', (reason, attempt) => {
@@ -159,6 +187,7 @@ describe('a mistake is an error', () => {
     [{ type: 'deliver', message: 'charge' }, 'expected message to be an object'],
     [{ type: 'deliver', message: { type: 'charge', atempt: 1 } }, 'did you mean attempt?'],
     [{ type: 'deliver', message: { order: { itmes: [] } } }, 'did you mean items?'],
+    [{ type: 'deliver', choice: 'acepts' }, 'did you mean accepts?'],
     [{ type: 'timeout', timer: 'retyr' }, 'did you mean retry?'],
     [{ type: 'timeout', nod: 'shop' }, 'did you mean node?'],
     [{ type: 'partition', groups: [['banks']] }, 'did you mean bank?'],
