@@ -4,7 +4,7 @@ import type { Run } from '../../kernel/index.js'
 import type { AnyScript } from '../../properties/internal.js'
 import { citeStep, type ExplanationSentence, type SentencePart } from '../../traces/explanation/index.js'
 import { mergeText, valueSentences, valuesRead } from '../judging/explanation/index.js'
-import type { ScriptDialect, EventPattern } from './dialect.js'
+import type { EventPattern, ScriptDialect } from './dialect.js'
 import type { SearchOutcome } from './search.js'
 import { type BoundScript, enabledIn, type SearchLine } from './steps.js'
 

@@ -10,11 +10,11 @@ import {
   selfLoopsOf,
 } from '../../kernel/machine-adapter/internal.js'
 import {
-  type ScriptDialect,
   type EventPattern,
   expectName,
   type LineError,
   type LineObstacle,
+  type ScriptDialect,
   type StepFilter,
 } from './dialect.js'
 import { matchesPattern } from './patterns.js'

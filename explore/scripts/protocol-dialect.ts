@@ -16,7 +16,7 @@ import {
 } from '../../kernel/index.js'
 import { ADJACENT_CHOICE, isDeliverable, stepEventKey, stepEventOf } from '../../kernel/system/index.js'
 import { normalise } from '../state-space/normal.js'
-import type { ScriptDialect, EventPattern, LineError, LineObstacle, StepFilter } from './dialect.js'
+import type { EventPattern, LineError, LineObstacle, ScriptDialect, StepFilter } from './dialect.js'
 import { briefFaultTexts, briefStepTexts, partialEventText } from './event-text.js'
 import { findAbsentField, findMeantName, matchesInAnyOrder, matchesPattern } from './patterns.js'
 import { expectEventNames, expectNode } from './protocol-names.js'
@@ -27,6 +27,9 @@ const isFlow = ({ budget, kind }: EventDefinition): boolean => budget === null &
 
 /** The fields of an event that hold a value of the model, each with the field that says which kind of value it is. */
 const TAGS = { message: 'type', operation: 'f', timer: 'type' } as const
+
+/** Each of these fields makes a fault a different one, so leaving it out is no wildcard. */
+const PLAIN_FAULT = { unsynced: false, oneWay: false, bridge: null } as const
 
 export class ProtocolDialect implements ScriptDialect {
   /** By `stepEventKey`. */
@@ -80,8 +83,7 @@ export class ProtocolDialect implements ScriptDialect {
   }
 
   #matches({ choice: _, timer, groups, ...fields }: EventPattern, given: EventPattern, event: number): boolean {
-    // An event leaves out the flags that are not set.
-    if (!matchesPattern(fields, { unsynced: false, oneWay: false, ...given })) return false
+    if (!matchesPattern({ ...PLAIN_FAULT, ...fields }, { ...PLAIN_FAULT, ...given })) return false
     if (groups !== undefined) return matchesGroups(groups as string[][], given)
     if (timer === undefined) return true
     const { timers } = this.system.cluster

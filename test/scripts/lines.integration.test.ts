@@ -3,7 +3,7 @@ import { List } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import { Judge } from '../../explore/index.js'
 import { followScript, type ScriptResult } from '../../explore/scripts/index.js'
-import { System } from '../../kernel/index.js'
+import { System, vocabularyOf } from '../../kernel/index.js'
 import { twoPhaseCommit } from '../../models/two-phase-commit/index.js'
 import { machineSuite, script } from '../../properties/index.js'
 import { type AnyScript, suiteOf } from '../../properties/internal.js'
@@ -109,6 +109,21 @@ describe('a line of a protocol', () => {
     const system = new System(erased(twoPhaseCommit), { faults: { partition: 1 } })
     const story = script<View>('story', [{ type: 'partition', groups }]) as AnyScript
     expect(followScript(new Judge(system), story, OPTIONS).verdict).toMatchObject({ verdict })
+  })
+
+  test.each([
+    ['one-way', { oneWay: true }],
+    ['bridge', { bridge: 'coordinator' }],
+  ] as const)('takes a %s partition only if it says so', (shape, flag) => {
+    const shaped = vocabularyOf(twoPhaseCommit).protocol({
+      ...twoPhaseCommit.definition,
+      network: { partitions: [shape] },
+    })
+    const judge = new Judge(new System(erased(shaped), { faults: { partition: 1 } }))
+    const verdictOf = (fields: object): string =>
+      followScript(judge, script<View>('story', [{ type: 'partition', ...fields }]) as AnyScript, OPTIONS).verdict
+        .verdict
+    expect([verdictOf({}), verdictOf(flag)]).toEqual(['invalid', 'valid'])
   })
 
   test('that fails says if the run shown is one of several', () => {

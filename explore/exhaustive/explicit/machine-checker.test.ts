@@ -123,7 +123,7 @@ test('a suite rejects unsupported property kinds, duplicates and unknown configu
     () =>
       machineSuite(counter, properties as never)
   expect(suite({ ...below(1), kind: 'finally' })).toThrow(
-    "counter: expected always, sometimes, everyStep, refines, eventually, eventuallyAlways or leadsTo of a machine, got finally 'below'",
+    "counter: expected always, sometimes, everyStep, refines, script, eventually, eventuallyAlways or leadsTo of a machine, got finally 'below'",
   )
   expect(suite(below(1), below(2))).toThrow("expected each property once, got 'below' twice")
   expect(suite({ ...below(1), only: ['none'] })).toThrow("expected a config (only) in property 'below', got none")

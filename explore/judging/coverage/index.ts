@@ -1,7 +1,7 @@
 /** Coverage of handlers and properties by random runs. */
 export { type Activity, mergeActivities } from './activity.js'
 export { type BatchCoverage, dropKnownCoverage, mergeCoverage } from './batch.js'
-export { countDistinct, mergeSketches, sketchOf } from './distinct.js'
 export { diagnose } from './diagnose.js'
+export { countDistinct, mergeSketches, sketchOf } from './distinct.js'
 export { mixA } from './fingerprint.js'
 export { announceRun, judgedSteps, type StepListener } from './judged-steps.js'
