@@ -14,7 +14,7 @@ import {
   timeoutEvent,
   timerOf,
 } from '../../kernel/index.js'
-import { ADJACENT_CHOICE, isDeliverable, stepEventKey, stepEventOf } from '../../kernel/system/index.js'
+import { isDeliverable, stepEventKey, stepEventOf } from '../../kernel/system/index.js'
 import { normalise } from '../state-space/normal.js'
 import type { EventPattern, LineError, LineObstacle, ScriptDialect, StepFilter } from './dialect.js'
 import { briefFaultTexts, briefStepTexts, partialEventText } from './event-text.js'
@@ -77,7 +77,7 @@ export class ProtocolDialect implements ScriptDialect {
   #choiceOf(state: State, chosen: ChosenEvent): string | undefined {
     // With nothing behind the original, its copy is both adjacent and last, and has no label in a schedule.
     if (kindOf(chosen.event) === EVENT.duplicate && this.system.alternativeCount(state, chosen.event) === 1)
-      return ADJACENT_CHOICE
+      return 'adjacent'
     const event = describe(this.system, state, chosen)
     return 'choice' in event ? event.choice : undefined
   }
