@@ -27,8 +27,8 @@ import {
   type System,
   viewOf,
 } from '../../kernel/index.js'
-import { ticksUntilWork } from '../../kernel/internal.js'
-import { messageWithLine, needsIdleProbe } from '../../kernel/system/index.js'
+import { needsIdleProbe, ticksUntilWork } from '../../kernel/internal.js'
+import { messageWithLine } from '../../kernel/system/index.js'
 import { describeNonBoolean, describeValue } from '../../kernel/value/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import type { AnyStepProperty } from '../../properties/internal.js'

@@ -1,7 +1,7 @@
 /** The run to a state in which an operation of a simulated program may or may not wait for ever. */
 import { isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
 import type { Run } from '../../../kernel/index.js'
-import { undecidedWaitIn } from '../../../kernel/system/index.js'
+import { undecidedWaitIn } from '../../../kernel/internal.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { shrinkRun } from '../../../traces/index.js'
 import { continueStall, isProvedStall, type Stall } from './stall.js'
