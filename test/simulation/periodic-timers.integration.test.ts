@@ -5,7 +5,7 @@ import { hasEndlessTimers } from '../../explore/walks/background.js'
 import { type AnyProtocol, type AnyView, System } from '../../kernel/index.js'
 import { partitionedLog } from '../../programs/simulation/index.js'
 import { type AnyProperty, always, finallyHolds } from '../../properties/index.js'
-import { fieldIn, simulateSource } from './inline-program.js'
+import { fieldIn, observedValues, simulateSource } from './inline-program.js'
 
 const DEPTH = 60
 const RUNS = 200
@@ -39,6 +39,19 @@ const INTERVAL = 'setInterval(() => {}, 100)'
 const WITH_LOG = { roles: { kafka: partitionedLog({ t: [[]] }) } }
 const pollLoop = (rest: string) =>
   `void (async () => { for (;;) { await call('kafka', 'poll', { group: 'g', topics: ['t'], wait: false }); ${rest} } })()`
+
+test.each([
+  ['setInterval', 'setInterval(() => {}, 100)', true],
+  ['setTimeout', 'setTimeout(() => setTimeout(() => {}, 200), 100)', false],
+])('whether an idle poll goes on timing out beside %s', (_, timer, goesOn) => {
+  const protocol = protocolOf(`${timer}; ${pollLoop('')}`, {
+    ...WITH_LOG,
+    faults: { eviction: 0 },
+    bounds: { timeout: 2 },
+  })
+  const messages = observedValues(protocol, ({ inFlight }) => [...inFlight].map(({ message }) => message.type).join())
+  expect(messages.join().includes('pollTimeout')).toBe(goesOn)
+})
 
 test.each([
   ['an interval', INTERVAL, {}, true],

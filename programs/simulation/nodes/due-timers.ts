@@ -34,6 +34,8 @@ export function dueTimersOf(
     if (timer.poll === undefined) return true
     // The poll may not have been sent yet.
     if (state.partsLeft > 0) return false
+    // Beside a periodic timer the states are endless in any case, and each would need a look-ahead of its own.
+    if (step.timers.some((other) => other.poll === undefined && isPeriodic(step, other))) return true
     const now = timer.dueTick === undefined ? 0 : clock.now
     // The idle probe must find no effect that this misses, or its state would have no way to go on.
     const rounds = program.idleRounds * (pendingOperationsOf(state).length === 0 ? 1 : HANG_FACTOR)
@@ -42,6 +44,14 @@ export function dueTimersOf(
       program.unguarded(() => onlyRepeats(role, state, timer, Object.create(context, { now: { value: now } }), rounds)),
     )
   })
+}
+
+/** Whether a pending timer was set by the firing of one with the same delay. */
+function isPeriodic(step: InputStep, { id, delayMs }: WireTimer): boolean {
+  let arming = step
+  while (arming.parent?.timers.some((timer) => timer.id === id)) arming = arming.parent
+  const fired = arming.parent?.timers.find((timer) => timer.id === arming.facts.firedTimer)
+  return delayMs > 0 && fired?.delayMs === delayMs && fired.poll === undefined
 }
 
 function onlyRepeats(

@@ -57,7 +57,7 @@ function pollOptions(log: LogState, member: GroupMember, settings: PollSettings,
 const poll: Method<PollRequest> = (log, { from: node, id }, request, settings) => {
   const { group, topics, reset = 'latest', max = null, autoCommit = false, wait = true } = request
   const known = log.members.get(keyInGroup(group, node)) ?? GroupMember({ group, node, topics: ImmutableSet(topics) })
-  const polling = withSetbackCounted(known).merge({ reset, max, autoCommit, poll: id! })
+  const polling = withSetbackCounted(known).merge({ reset, max, autoCommit, poll: id!, hasTimeout: !wait })
   const positions = polling.positions.map((offset, name) => positionInRange(log, polling, name, offset))
   const member = polling.set('positions', positions)
   const waiting = withAutoCommit(withMember(log, member), member)
@@ -144,12 +144,18 @@ const ofMember =
     return method(withLife(log, call.from, life), call, ...rest)
   }
 
+const WAITS_FOR_TIMEOUT =
+  'waits for its timeout; if idleRounds more timeouts would change nothing, the loop counts as idle'
+
 /** Members are hidden from traces, where these changes would look like none. */
 function describeMembers(before: LogState, after: LogState): string[] {
   const inLog = (log: LogState, { group, node }: GroupMember) => log.members.get(keyInGroup(group, node))
   const gone = sortedMembersOf(before).filter((member) => !inLog(after, member))
   const waiting = sortedMembersOf(after).filter((member) => member.poll && member.poll !== inLog(before, member)?.poll)
-  return [...gone.map(({ node, group }) => `removes ${node} from the group ${group}`), ...waiting.map(() => 'waits')]
+  return [
+    ...gone.map(({ node, group }) => `removes ${node} from the group ${group}`),
+    ...waiting.map(({ hasTimeout }) => (hasTimeout ? WAITS_FOR_TIMEOUT : 'waits')),
+  ]
 }
 
 /** `programRoles` are the roles whose nodes could poll. */

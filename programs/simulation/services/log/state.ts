@@ -25,6 +25,8 @@ export const GroupMember = Record({
   revoked: ImmutableSet<string>(),
   /** The id of its unanswered poll. */
   poll: null as string | null,
+  /** Whether its latest poll has `wait: false`. */
+  hasTimeout: false,
   /** How many of its latest polls have timed out, up to `PROMPT_TIMEOUTS_MAX`. */
   timeouts: 0,
   /** The number of the latest poll whose timeout did not find it waiting. It may have overtaken that poll. */
