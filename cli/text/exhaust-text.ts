@@ -11,6 +11,7 @@ import {
 } from '../../explore/exhaustive/index.js'
 import { isLiveness, isReachability, isScript } from '../../kernel/base/property-kinds/index.js'
 import { modelKind } from '../../kernel/index.js'
+import { addedTimersOf } from '../../kernel/internal.js'
 import {
   assumptionPhrases,
   budgetsText,
@@ -118,6 +119,7 @@ function searchExtent(
     ...settings.map(({ what }) => what),
     ...(describeLimitHit(report) === '' ? [] : [`the states beyond --${report.end}`, ...sampledProgress(passes)]),
     ...freeTimerGaps(report),
+    ...unboundedTimerGaps(target, report),
     ...livenessGaps(passes.flatMap(({ name }) => livenessCutOf(name, report) ?? [])),
     ...(probed === undefined ? [] : [`that runs can finish, except from ${count(probed, 'state')}`]),
   ]
@@ -141,6 +143,13 @@ const freeTimerGaps = ({ freeTimerStates: states }: NonNullable<ExhaustOutcome['
 
 const proofOfChange = (target: Target, config: string | undefined): NextStep[] =>
   config === undefined ? [] : [{ purpose: 'test the change', command: commandForTarget('exhaust', target, { config }) }]
+
+/** A base without a bound on timeouts has none to fall back to, so a timer that resends keeps the search from ending. */
+function unboundedTimerGaps({ protocol }: Target, { end, budgets }: NonNullable<ExhaustOutcome['report']>): string[] {
+  const added = addedTimersOf(protocol.definition).join(', ')
+  if (added === '' || budgets.timeout < Infinity || (end !== 'states' && end !== 'stop')) return []
+  return [`no bound limits the added timers (${added}), so try --bounds '{"timeout":1}'`]
+}
 
 /** Describes the verdict of a property. */
 export const exhaustVerdictText = (property: Property, outcome: ExhaustOutcome): string =>

@@ -54,7 +54,7 @@ export const addedConfigs: Readonly<Record<string, StateConfig>> = {
     ...wide('lww-map'),
     clients: [
       [put('milk', 1), put('milk', 1), readKey('milk')],
-      [put('milk', 2), put('eggs', 2), put('milk', 1)],
+      [put('milk', 1), drop('milk'), put('milk', 1)],
     ],
   },
   /** It has no peer to gossip with, and removes from an empty set. */

@@ -5,8 +5,8 @@
 import type { Verdict } from '../../checkers/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import { isReachability, type PropertyKind } from '../../kernel/base/property-kinds/index.js'
-import { type Expected, isAccepted } from '../../properties/internal.js'
-import { originalOfCopy } from '../../properties/kinds/origin/index.js'
+import type { Expected } from '../../properties/internal.js'
+import { isAccepted, originalOfCopy } from '../../properties/kinds/origin/index.js'
 import { expectedViolationReason, type Target } from '../loading/targets.js'
 
 /** What decides whether a result passes: its verdict, or whether the suite expects that verdict. */

@@ -6,7 +6,7 @@
 import { type Verdict, worst } from '../../checkers/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import { isScript } from '../../kernel/base/property-kinds/index.js'
-import { isAccepted } from '../../properties/internal.js'
+import { isAccepted } from '../../properties/kinds/origin/index.js'
 import { propertyTitle } from '../../traces/index.js'
 import { brokenFiles } from '../loading/project-groups.js'
 import type { CheckFileOutput } from '../loading/project-result.js'

@@ -1,4 +1,7 @@
-// A bug (MartinKalema/horizontal-scaling-convex#151). The record of the decision expires, so a late participant stays prepared forever.
+/**
+ * A bug (MartinKalema/horizontal-scaling-convex#151). The record of the decision expires, so a late participant stays
+ * prepared forever.
+ */
 import { suite, vocabularyOf } from 'faultline'
 import { twoPhaseCommit } from 'faultline/models/two-phase-commit'
 import { propertiesOf } from 'faultline/properties'

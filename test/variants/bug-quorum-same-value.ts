@@ -1,5 +1,7 @@
-// A bug (weaviate/weaviate#11866). A replica skips a store whose value it has already, and so keeps the old version.
-// After write(1) three times, write(2) can get an older version than the third, and the next read returns 1.
+/**
+ * A bug (weaviate/weaviate#11866). A replica skips a store whose value it has already, and so keeps the old version.
+ * After write(1) three times, write(2) can get an older version than the third, and the next read returns 1.
+ */
 import { suite, vocabularyOf } from 'faultline'
 import { quorumStore } from 'faultline/models/quorum-store'
 import { propertiesOf } from 'faultline/properties'

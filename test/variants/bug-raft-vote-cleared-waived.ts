@@ -1,5 +1,7 @@
-// A bug (camunda/camunda#5356). A server forgets its vote when it hears from the leader, so a term can get a second leader.
-// The printed waiver is pasted; the contract must still fail.
+/**
+ * A bug (camunda/camunda#5356). A server forgets its vote when it hears from the leader, so a term can get a second
+ * leader. The printed waiver is pasted; the contract must still fail.
+ */
 import { suite, vocabularyOf } from 'faultline'
 import { raft } from 'faultline/models/raft'
 import { propertiesOf } from 'faultline/properties'

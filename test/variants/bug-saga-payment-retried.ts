@@ -1,4 +1,7 @@
-// A bug (after harshaldhanewar/HackathonPS#48). A background worker retries declined payments, although their orders are cancelled.
+/**
+ * A bug (after harshaldhanewar/HackathonPS#48). A background worker retries declined payments, although their orders
+ * are cancelled.
+ */
 import { suite, vocabularyOf } from 'faultline'
 import { charge, orderSaga } from 'faultline/models/order-saga'
 import { propertiesOf } from 'faultline/properties'

@@ -1,5 +1,8 @@
-// A bug (robinhood/faust#682). Orders are inserted concurrently, and each commits its own offset, so a crash can skip an earlier one.
-// The daily count and the expiring keys need their writes in order, so they keep the sequential consumer.
+/**
+ * A bug (robinhood/faust#682). Orders are inserted concurrently, and each commits its own offset, so a crash can skip
+ * an earlier one. The daily count and the expiring keys need their writes in order, so they keep the sequential
+ * consumer.
+ */
 import { type Context, suite, type VocabularyOf, vocabularyOf } from 'faultline'
 import { idempotentSink } from 'faultline/models/idempotent-sink'
 import { propertiesOf } from 'faultline/properties'

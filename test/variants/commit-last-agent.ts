@@ -1,5 +1,7 @@
-// A trade. The last participant gets the decision instead of a prepare (Samaras et al. 1993, "last agent").
-// It is atomic and saves a message, but the others now block if the last participant is lost.
+/**
+ * A trade. The last participant gets the decision instead of a prepare (Samaras et al. 1993, "last agent"). It is
+ * atomic and saves a message, but the others now block if the last participant is lost.
+ */
 import { suite, vocabularyOf } from 'faultline'
 import { decide, twoPhaseCommit } from 'faultline/models/two-phase-commit'
 import { propertiesOf } from 'faultline/properties'

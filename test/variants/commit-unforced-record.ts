@@ -1,5 +1,7 @@
-// Correct. A participant does not force the decision to disk, as for a commit in presumed commit (Mohan et al. 1986).
-// After a crash it is prepared again, and asks the coordinator, which gives the same decision.
+/**
+ * Correct. A participant does not force the decision to disk, as for a commit in presumed commit (Mohan et al. 1986).
+ * After a crash it is prepared again, and asks the coordinator, which gives the same decision.
+ */
 import { suite, vocabularyOf } from 'faultline'
 import { twoPhaseCommit } from 'faultline/models/two-phase-commit'
 import { propertiesOf } from 'faultline/properties'

@@ -1,5 +1,7 @@
-// Correct. Replicas gossip a digest, and send their state only to one whose digest differs (Akka Distributed Data).
-// The state stands for its own digest, which therefore has no collisions.
+/**
+ * Correct. Replicas gossip a digest, and send their state only to one whose digest differs (Akka Distributed Data). The
+ * state stands for its own digest, which therefore has no collisions.
+ */
 import { suite, vocabularyOf } from 'faultline'
 import { crdtState } from 'faultline/models/crdts'
 import { propertiesOf } from 'faultline/properties'

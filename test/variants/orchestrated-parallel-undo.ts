@@ -1,4 +1,6 @@
-// Correct. The refund and the release are independent, so they run at the same time (Temporal's parallel compensation).
+/**
+ * Correct. The refund and the release are independent, so they run at the same time (Temporal's parallel compensation).
+ */
 import { suite, vocabularyOf } from 'faultline'
 import {
   type Compensation,

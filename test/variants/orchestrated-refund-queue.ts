@@ -1,4 +1,7 @@
-// Correct. Refunds are queued, and a worker pays them and then replies. The orchestrator's retry covers a queue that a crash has lost.
+/**
+ * Correct. Refunds are queued, and a worker pays them and then replies. The orchestrator's retry covers a queue that a
+ * crash has lost.
+ */
 import { type NodeId, suite, vocabularyOf } from 'faultline'
 import { orchestratedSaga } from 'faultline/models/orchestrated-saga'
 import { propertiesOf } from 'faultline/properties'

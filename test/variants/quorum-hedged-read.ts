@@ -1,4 +1,4 @@
-// Correct. A read asks only R replicas, and the others after a timeout (Cassandra's rapid read protection).
+/** Correct. A read asks only R replicas, and the others after a timeout (Cassandra's rapid read protection). */
 import { type OpId, suite, vocabularyOf } from 'faultline'
 import { quorumStore } from 'faultline/models/quorum-store'
 import { propertiesOf } from 'faultline/properties'

@@ -1,4 +1,7 @@
-// Correct. A declined charge is tried once more after a pause, and only then reported as failed (the usual retry policy of a saga's step).
+/**
+ * Correct. A declined charge is tried once more after a pause, and only then reported as failed (the usual retry policy
+ * of a saga's step).
+ */
 import { suite, vocabularyOf } from 'faultline'
 import { orderSaga } from 'faultline/models/order-saga'
 import { propertiesOf } from 'faultline/properties'

@@ -1,5 +1,7 @@
-// Correct. Orders are inserted concurrently, and the offset of the oldest open one is committed (Confluent's parallel consumer).
-// The daily count and the expiring keys need their writes in order, so they keep the sequential consumer.
+/**
+ * Correct. Orders are inserted concurrently, and the offset of the oldest open one is committed (Confluent's parallel
+ * consumer). The daily count and the expiring keys need their writes in order, so they keep the sequential consumer.
+ */
 import { type Context, suite, type VocabularyOf, vocabularyOf } from 'faultline'
 import { idempotentSink } from 'faultline/models/idempotent-sink'
 import { propertiesOf } from 'faultline/properties'

@@ -32,7 +32,7 @@ const roleOfReaction = ({ cluster, locals, reactions }: System, id: number): str
  */
 export type Fallback = 'first' | 'last'
 
-export interface ConditionOptions {
+export interface RunConditionOptions {
   /** Default: `first`. */
   readonly fallback?: Fallback
   /** Whether a message has a field that the base's messages of its type lack. Default: none has. */
@@ -53,7 +53,7 @@ export class RunConditions {
   constructor(
     { system, choices, reactions }: Run,
     cycleStart = Infinity,
-    { fallback = 'first', hasAddedFields }: ConditionOptions = {},
+    { fallback = 'first', hasAddedFields }: RunConditionOptions = {},
   ) {
     this.#fallback = fallback
     for (const [i, { event }] of choices.entries()) {

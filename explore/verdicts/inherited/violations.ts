@@ -12,7 +12,7 @@ import {
   PendingRun,
   StuckRunDetector,
 } from '../../liveness/progress/index.js'
-import { type ConditionOptions, RunConditions } from './conditions.js'
+import { type RunConditionOptions, RunConditions } from './conditions.js'
 
 export interface ViolatingRun {
   readonly type: 'finite' | 'lasso' | 'stall'
@@ -25,8 +25,10 @@ export interface ViolatingRun {
   readonly property: AnyProperty
 }
 
-export const conditionsOfViolation = ({ run, cycleStart }: ViolatingRun, options?: ConditionOptions): RunConditions =>
-  new RunConditions(run, cycleStart, options)
+export const conditionsOfViolation = (
+  { run, cycleStart }: ViolatingRun,
+  options?: RunConditionOptions,
+): RunConditions => new RunConditions(run, cycleStart, options)
 
 export type ViolationFinder = (run: Run) => ViolatingRun | undefined
 

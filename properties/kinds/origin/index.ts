@@ -82,9 +82,13 @@ export interface PropertyBase {
   readonly copiedSuite?: Suite
 }
 
+/** Whether the suite gives up the property with `acceptedAnomalies`. */
+export const isAccepted = ({ acceptedAnomalies = {} }: Pick<Suite, 'acceptedAnomalies'>, name: string): boolean =>
+  Object.hasOwn(acceptedAnomalies, name)
+
 /** Returns `undefined` if the property's expectations are the suite's own, or the suite accepts its new anomalies. */
 export function baseOfProperty(suite: Suite, property: AnyProperty): PropertyBase | undefined {
-  if (Object.hasOwn(suite.acceptedAnomalies ?? {}, property.name)) return undefined
+  if (isAccepted(suite, property.name)) return undefined
   if (inheritedFrom(suite, property) !== undefined) return originOf(property)
   const copiedSuite = originalOfCopy(suite)
   const original = copiedSuite?.properties.find(({ name, kind }) => name === property.name && kind === property.kind)

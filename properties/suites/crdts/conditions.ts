@@ -118,8 +118,8 @@ function removesSurvivingAddition({ clients, replicas, roaming }: CrdtConfig): b
 }
 
 export const reappearsBecause = (config: CrdtConfig): string | null | undefined => {
-  if (config.dataType === '2p-set' || !removes(config)) return undefined
-  return removesSurvivingAddition(config) && config.replicas > 1
+  if (config.dataType === '2p-set' || !removes(config) || config.replicas === 1) return undefined
+  return removesSurvivingAddition(config)
     ? 'a removal only affects the additions that its replica has seen, so an earlier addition at another replica survives'
     : null
 }
