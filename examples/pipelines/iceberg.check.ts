@@ -2,6 +2,7 @@
  * Checks a worker and two coordinators of a new connector, one of which may be evicted.
  *
  *     npx faultline check iceberg.check.ts --config buggy
+ *     npx faultline check iceberg.check.ts --config buggy --property 'no duplicates'
  *     npx faultline exhaust iceberg.check.ts --config fixed
  */
 import { suite, type ViewOf } from 'faultline'

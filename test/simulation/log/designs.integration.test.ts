@@ -9,18 +9,24 @@ import { faultline } from '../../cli/run.js'
 
 const CLICKHOUSE = 'test/simulation/log/clickhouse.check.mjs'
 const example = (name: string) => `examples/pipelines/${name}.check.ts`
-const run = (verb: string, file: string, config: string) =>
-  faultline([verb, join(REPOSITORY, file), '--config', config], { hangMs: 290_000 })
+const run = (verb: string, file: string, config: string, ...flags: string[]) =>
+  faultline([verb, join(REPOSITORY, file), '--config', config, ...flags], { hangMs: 290_000 })
 
 test.each([
   [CLICKHOUSE, 'one', ['no loss', 'no error is uncaught']],
   [CLICKHOUSE, 'two', ['no duplicates', 'no loss', 'no error is uncaught']],
-  [example('iceberg'), 'buggy', ['no duplicates', 'no loss']],
+  [example('iceberg'), 'buggy', ['no loss']],
   [example('s3-sink'), 'buggy', ['no duplicates', 'no loss']],
   [example('orders'), 'default', ['no duplicates']],
 ])('%s, %s, violates %j', async (file, config, violated) => {
   const { code, stdout, stderr } = await run('check', file, config)
   expect(stdout.match(/(?<=✗ ).*?(?= +(always|finally) +violated)/g), stdout + stderr).toEqual(violated)
+  expect(code).toBe(1)
+})
+
+test('the buggy iceberg also repeats a file, in a run that is longer than the one that ends its check', async () => {
+  const { code, stdout, stderr } = await run('check', example('iceberg'), 'buggy', '--property', 'no duplicates')
+  expect(stdout, stderr).toMatch(/no duplicates +always +violated/)
   expect(code).toBe(1)
 })
 
