@@ -47,6 +47,12 @@ export function findAbsentField(
   pattern: unknown,
   values: readonly unknown[],
 ): { readonly given: string; readonly meant: string | undefined } | undefined {
+  if (Array.isArray(pattern)) {
+    const elements = values.flatMap((value) =>
+      Array.isArray(value) || isCollection(value) ? [...(value as Iterable<unknown>)] : [],
+    )
+    return pattern.map((part) => findAbsentField(part, elements)).find((absent) => absent !== undefined)
+  }
   // The keys of a map are data, and may well be absent.
   const records = values.flatMap((value) => (isKeyed(value) ? [] : (fieldsOf(value) ?? [])))
   if (!isPlainObject(pattern) || records.length === 0) return undefined

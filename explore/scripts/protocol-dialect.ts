@@ -21,6 +21,7 @@ import { briefFaultTexts, briefStepTexts, partialEventText } from './event-text.
 import { findAbsentField, findMeantName, matchesInAnyOrder, matchesPattern } from './patterns.js'
 import { expectEventNames, expectNode } from './protocol-names.js'
 import { findNodeObstacle, findSpentBudget, findUndeliverable } from './protocol-obstacles.js'
+import { expectEventValues } from './protocol-values.js'
 
 /** Deliveries, client operations and the steps of real code need no line. Whatever has a budget does, and so does time. */
 const isFlow = ({ budget, kind }: EventDefinition): boolean => budget === null && kind !== EVENT.tick
@@ -41,11 +42,14 @@ export class ProtocolDialect implements ScriptDialect {
 
   eventFilter(pattern: EventPattern, refuse: LineError): StepFilter {
     expectEventNames(this.system.cluster, pattern, refuse)
+    expectEventValues(pattern, refuse)
+    const sender = (pattern.message as EventPattern | undefined)?.from
+    if (typeof sender === 'string') expectNode(this.system.cluster, sender, refuse)
     const allowsEvent = this.#memoised((given, event) => this.#matches(pattern, given, event))
     if (pattern.choice === undefined) return { allowsEvent }
-    const offered = getOrInsert(this.#offeredChoices, pattern, () => new Set<string>())
     const allowsAlternative = (state: State, chosen: ChosenEvent): boolean => {
       const choice = this.#choiceOf(state, chosen)
+      const offered = getOrInsert(this.#offeredChoices, pattern, () => new Set<string>())
       if (choice !== undefined) offered.add(choice)
       return choice === pattern.choice
     }
@@ -120,6 +124,7 @@ export class ProtocolDialect implements ScriptDialect {
     return (
       this.#findAbsentField(pattern, refuse) ??
       this.#findAbsentChoice(pattern, refuse) ??
+      this.#findAbsentTimer(pattern) ??
       findSpentBudget(system, pattern, state) ??
       findNodeObstacle(system, pattern, state) ??
       findUndeliverable(system, pattern, state, isMeant)
@@ -144,11 +149,21 @@ export class ProtocolDialect implements ScriptDialect {
   }
 
   #findAbsentChoice(pattern: EventPattern, refuse: LineError): LineObstacle | undefined {
-    const offered = [...(this.#offeredChoices.get(pattern) ?? [])].sort()
-    if (offered.length === 0) return undefined
+    const labels = this.#offeredChoices.get(pattern)
+    if (labels === undefined) return undefined
+    const offered = [...labels].sort()
     const meant = findMeantName(String(pattern.choice), offered)
     if (meant !== undefined) throw refuse(`expected a choice, got ${pattern.choice}; did you mean ${meant}?`)
-    return { text: `its choices are ${shownNames(offered)}` }
+    const text = offered.length === 0 ? 'it has no choices' : `its choices are ${shownNames(offered)}`
+    // A label that was never offered may as well be a mistake.
+    return { text, doubt: 'undecided' }
+  }
+
+  /** The label of a timer with data cannot be checked before that timer is set. */
+  #findAbsentTimer({ timer }: EventPattern): LineObstacle | undefined {
+    if (typeof timer !== 'string' || !timer.includes('(') || this.system.cluster.timers.labels.includes(timer))
+      return undefined
+    return { text: `no timer has the label ${timer}; name it as an object, { type, … }`, doubt: 'undecided' }
   }
 
   patternText(pattern: EventPattern): string {

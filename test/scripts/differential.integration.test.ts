@@ -66,6 +66,12 @@ function exceedsLimit({ cluster: { clock, budgets } }: System, lines: readonly P
   return earlier === (type === 'tick' ? clock?.horizon : type === 'timeout' ? budgets.timeout : undefined)
 }
 
+/** Whether the line can be followed with some other choice. */
+function hasEventFor(system: System, lines: readonly PlainLine[], index: number): boolean {
+  const { choice: _, ...event } = lines[index] as { type: string; choice?: string }
+  return countFollowedLines(system, [...lines.slice(0, index), event]) > index
+}
+
 test.each([
   ['breadth-first', undefined],
   ['with dives from the start', 0],
@@ -80,8 +86,9 @@ test.each([
       const story = script('story', lines as never) as AnyScript
       const followed = countFollowedLines(system, lines)
       const { verdict, path } = followScript(judge, story, { states: Infinity, modelFile: null, patience })
+      const isAbsentChoice = 'choice' in (lines[followed] ?? {}) && hasEventFor(system, lines, followed)
       const failure = () => ({
-        verdict: exceedsLimit(system, lines, followed) ? 'unknown' : 'invalid',
+        verdict: exceedsLimit(system, lines, followed) || isAbsentChoice ? 'unknown' : 'invalid',
         failedLine: followed + 1,
       })
       expect(verdict, label).toMatchObject(followed === lines.length ? { verdict: 'valid' } : failure())

@@ -69,10 +69,6 @@ describe('a line of a protocol', () => {
       'line 3 is impossible: crash at bank cannot happen there, because the budget faults.crash is 1, and is spent',
       [CRASH, { type: 'restart' }, CRASH],
     ],
-    [
-      "line 1 is impossible: deliver with the choice 'refunds' cannot happen there, because its choices are accepts, declines",
-      [{ type: 'deliver', choice: 'refunds' }],
-    ],
     ['line 1 is impossible: lose cannot happen there, because the budget faults.loss is 0', [{ type: 'lose' }]],
     [
       'line 2 is impossible: deliver to bank cannot happen there, because bank is down',
@@ -104,7 +100,6 @@ describe('a line of a protocol', () => {
   test.each([
     [[['participant1'], ['coordinator']], 'valid'],
     [[['participant1', 'participant2']], 'valid'],
-    [[['participant1'], ['participant1']], 'invalid'],
   ])('names a partition by %j', (groups, verdict) => {
     const system = new System(erased(twoPhaseCommit), { faults: { partition: 1 } })
     const story = script<View>('story', [{ type: 'partition', groups }]) as AnyScript
@@ -125,6 +120,11 @@ describe('a line of a protocol', () => {
         .verdict
     expect([verdictOf({}), verdictOf(flag)]).toEqual(['invalid', 'valid'])
   })
+
+  test.each<[Lines<View>]>([[[{ type: 'deliver', choice: 'postpones' }]], [[{ ...RETRY, choice: 'accepts' }]]])(
+    'is undecided if its choice is never offered: %j',
+    (lines) => expect(follow(lines).verdict.verdict).toBe('unknown'),
+  )
 
   test('that fails says if the run shown is one of several', () => {
     const { trace } = follow([{ type: 'deliver' }, { until: (view) => charges(view) === 2 }])
@@ -213,6 +213,11 @@ describe('a mistake is an error', () => {
     [{ untill: () => true }, 'did you mean until?'],
     [{ among: ['shop'] }, 'expected until to be a function'],
     [{ among: 'shop', until: () => true }, 'expected among to be an array'],
+    [{ type: 'crash', unsynced: 'true' }, 'expected unsynced to be a boolean'],
+    [{ type: 'deliver', message: { attempt: () => true } }, 'got a function'],
+    [{ type: 'deliver', message: { from: 'shopp' } }, 'did you mean shop?'],
+    [{ type: 'partition', groups: [] }, 'expected one or two groups'],
+    [{ type: 'partition', groups: [['bank'], ['bank', 'shop']] }, 'got bank twice'],
     [[RETRY], 'spread it'],
   ])('%j', (line, message) => {
     const attempt = () => follow([RETRY, line] as never)
