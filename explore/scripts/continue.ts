@@ -1,6 +1,7 @@
 /** Looks for violations along the run of a script, and beyond its end. Finding none is no evidence for a pass. */
 
 import { modelKind } from '../../kernel/index.js'
+import { announceRun } from '../judging/coverage/index.js'
 import {
   type GuidedFinding,
   type GuidedHost,
@@ -34,6 +35,7 @@ export function continueScript(
 ): ScriptFinding[] {
   const { judge, properties } = host
   const run = replayPath(judge.system, path)
+  announceRun(run)
   const along = properties.flatMap((property): ScriptFinding[] => {
     const length = judge.failsAt(run, property)
     if (length === undefined) return []

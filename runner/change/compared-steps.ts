@@ -12,7 +12,7 @@ export interface WithComparedSteps {
   readonly comparedSteps?: ComparedSteps
 }
 
-/** The jobs whose runs and searches a pass rests on. */
+/** The jobs that judge the safety or liveness of runs and states. */
 const JUDGING: ReadonlySet<Job['type']> = new Set([
   'batch',
   'bounded',
@@ -22,6 +22,7 @@ const JUDGING: ReadonlySet<Job['type']> = new Set([
   'exhaust',
   'replayWitnesses',
   'scenario',
+  'continueScript',
 ])
 
 export const isJudgingJob = (job: Job): job is JudgingJob => JUDGING.has(job.type)

@@ -43,9 +43,10 @@ function logModel(edit: string, { network = {}, crashes = 0, timeouts = 0 }: Env
     total: is('the initial state') ? 1 : 0,
     ...(is('a field of the state') && { last: 0 }),
   })
-  const writer = role({
+  const Writer = Record({ sent: 0 })
+  const writer = role<ReturnType<typeof Writer>>({
     reliable: true,
-    init: () => Record({ sent: 0 })(),
+    init: () => Writer(),
     invoke: {
       write(state, { id, value }) {
         const extra = is('a new field of a message')

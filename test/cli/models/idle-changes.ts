@@ -1,5 +1,5 @@
 /** Variants whose changes take effect in some configurations, or in none. */
-import { suite, type VocabularyOf, vocabulary, vocabularyOf } from 'faultline'
+import { script, suite, type ViewOf, type VocabularyOf, vocabulary, vocabularyOf } from 'faultline'
 import { quorumStore } from 'faultline/models/quorum-store'
 import { twoPhaseCommit } from 'faultline/models/two-phase-commit'
 import { propertiesOf, sometimes } from 'faultline/properties'
@@ -48,6 +48,14 @@ const store = vocabularyOf(quorumStore)
 
 /** It differs only if a replica crashes. */
 const inMemory = store.variant(quorumStore, 'in-memory', { replica: { durable: [] } })
+
+export const scripted = suite(inMemory, [
+  ...propertiesOf(quorumStore, 'a version names one value'),
+  script('a replica with a copy crashes', [
+    { until: ({ nodes }: ViewOf<typeof quorumStore>) => nodes.replica[0]!.copies.size > 0 },
+    { type: 'crash', node: 'replica1' },
+  ]),
+])
 
 export const afterCrashes = suite(inMemory, [
   ...propertiesOf(quorumStore, 'a version names one value'),

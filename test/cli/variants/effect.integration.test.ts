@@ -55,6 +55,15 @@ test.each([
   expect(changeEffect).toMatchObject({ base: 'quorum-store', difference })
 })
 
+test('a difference in the run of a script counts', async () => {
+  const flags = ['--config', 'abd-crash', '--runs', '1', '--states', '400', '--guided', '0', '--quick']
+  const effectIn = async (target: string) => (await resultOf(['check', target, ...flags])).changeEffect.difference
+  expect([await effectIn(AFTER_CRASHES), await effectIn(`${model('idle-changes.ts')}/scripted`)]).toEqual([
+    'none',
+    'steps',
+  ])
+})
+
 test('exhaust proves the first scope of the base, and names one in which the change takes effect', async () => {
   const { stdout, code } = await quickly(['exhaust', AFTER_CRASHES])
   expect(stdout).toContain('write-and-read (abd, but')
