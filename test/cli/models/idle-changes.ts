@@ -52,7 +52,11 @@ const inMemory = store.variant(quorumStore, 'in-memory', { replica: { durable: [
 export const scripted = suite(inMemory, [
   ...propertiesOf(quorumStore, 'a version names one value'),
   script('a replica with a copy crashes', [
-    { until: ({ nodes }: ViewOf<typeof quorumStore>) => nodes.replica[0]!.copies.size > 0 },
+    { type: 'invoke', node: 'replica1' },
+    {
+      among: ['replica1', 'replica2'],
+      until: ({ nodes }: ViewOf<typeof quorumStore>) => nodes.replica[0]!.copies.size > 0,
+    },
     { type: 'crash', node: 'replica1' },
   ]),
 ])

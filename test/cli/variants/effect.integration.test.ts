@@ -56,7 +56,7 @@ test.each([
 })
 
 test('a difference in the run of a script counts', async () => {
-  const flags = ['--config', 'abd-crash', '--runs', '1', '--states', '400', '--guided', '0', '--quick']
+  const flags = ['--config', 'abd-crash', '--runs', '1', '--states', '49', '--guided', '0', '--quick']
   const effectIn = async (target: string) => (await resultOf(['check', target, ...flags])).changeEffect.difference
   expect([await effectIn(AFTER_CRASHES), await effectIn(`${model('idle-changes.ts')}/scripted`)]).toEqual([
     'none',
