@@ -37,8 +37,10 @@ export class MachineDialect implements ScriptDialect {
     for (const field of Object.keys(pattern)) expectName('a field of an action', field, FIELDS, refuse)
     const named = this.#instancesOf(action, refuse)
     const instances = named.filter((each) => parameters === undefined || matchesPattern(parameters, each.parameters))
-    if (instances.length === 0 && named.length > 0)
+    if (instances.length === 0 && named.length > 0) {
       expectName(`an instance of ${action}`, this.patternText(pattern), labelsOf(named), refuse)
+      throw refuse(`expected the parameters of ${this.patternText(pattern)}, got values of other types`)
+    }
     return this.#filterOf(instances)
   }
 

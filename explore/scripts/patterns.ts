@@ -42,27 +42,33 @@ function fieldsOf(value: unknown): ReadonlyMap<string, unknown> | undefined {
   return isPlainObject(value) ? new Map(Object.entries(value)) : undefined
 }
 
-/** Finds a field of the pattern that none of the values has, and the one that it may stand for. */
-export function findAbsentField(
-  pattern: unknown,
-  values: readonly unknown[],
-): { readonly given: string; readonly meant: string | undefined } | undefined {
+/** A part of a pattern that fits none of the values that were seen, whatever their contents. */
+type Misfit =
+  | { readonly field: string; readonly meant: string | undefined }
+  | { readonly field: string; readonly valueType: string }
+
+/** Finds a field that none of the values has, or in which none has a value of the pattern's type. */
+export function findMisfit(pattern: unknown, values: readonly unknown[], field = ''): Misfit | undefined {
+  // A field that has only been null may take any type later.
+  const types = values.flatMap((value) => (value === null || value === undefined ? [] : typeof value))
+  const hasType = pattern !== null && pattern !== undefined
+  if (hasType && types.length > 0 && !types.includes(typeof pattern)) return { field, valueType: typeof pattern }
   if (Array.isArray(pattern)) {
     const elements = values.flatMap((value) =>
       Array.isArray(value) || isCollection(value) ? [...(value as Iterable<unknown>)] : [],
     )
-    return pattern.map((part) => findAbsentField(part, elements)).find((absent) => absent !== undefined)
+    return pattern.map((part) => findMisfit(part, elements, field)).find((misfit) => misfit !== undefined)
   }
-  // The keys of a map are data, and may well be absent.
-  const records = values.flatMap((value) => (isKeyed(value) ? [] : (fieldsOf(value) ?? [])))
+  const records = values.flatMap((value) => fieldsOf(value) ?? [])
   if (!isPlainObject(pattern) || records.length === 0) return undefined
   const known = [...new Set(records.flatMap((fields) => [...fields.keys()]))]
+  // The keys of a map are data, and may well be absent.
+  const isMap = values.some(isKeyed)
   for (const [given, part] of Object.entries(pattern)) {
-    if (part !== undefined && !known.includes(given)) return { given, meant: findMeantName(given, known) }
-    const nested = findAbsentField(
-      part,
-      records.map((fields) => fields.get(given)),
-    )
+    if (part !== undefined && !isMap && !known.includes(given))
+      return { field: given, meant: findMeantName(given, known) }
+    const parts = records.map((fields) => fields.get(given))
+    const nested = findMisfit(part, parts, given)
     if (nested !== undefined) return nested
   }
   return undefined

@@ -18,7 +18,7 @@ import { isDeliverable, stepEventKey, stepEventOf } from '../../kernel/system/in
 import { normalise } from '../state-space/normal.js'
 import type { EventPattern, LineError, LineObstacle, ScriptDialect, StepFilter } from './dialect.js'
 import { briefFaultTexts, briefStepTexts, partialEventText } from './event-text.js'
-import { findAbsentField, findMeantName, matchesInAnyOrder, matchesPattern } from './patterns.js'
+import { findMeantName, findMisfit, matchesInAnyOrder, matchesPattern } from './patterns.js'
 import { expectEventNames, expectNode } from './protocol-names.js'
 import { findNodeObstacle, findSpentBudget, findUndeliverable } from './protocol-obstacles.js'
 import { expectEventValues } from './protocol-values.js'
@@ -122,7 +122,7 @@ export class ProtocolDialect implements ScriptDialect {
     const { system } = this
     const isMeant = (event: number): boolean => this.#matches(pattern, this.#eventOf(state, event), event)
     return (
-      this.#findAbsentField(pattern, refuse) ??
+      this.#findMisfit(pattern, refuse) ??
       this.#findAbsentChoice(pattern, refuse) ??
       this.#findAbsentTimer(pattern) ??
       findSpentBudget(system, pattern, state) ??
@@ -132,16 +132,22 @@ export class ProtocolDialect implements ScriptDialect {
   }
 
   /** Only the messages themselves tell which fields they have. An optional one is legitimate, but so rare that it proves nothing. */
-  #findAbsentField(pattern: EventPattern, refuse: LineError): LineObstacle | undefined {
+  #findMisfit(pattern: EventPattern, refuse: LineError): LineObstacle | undefined {
     for (const [field, tag] of Object.entries(TAGS)) {
       const wanted = (pattern[field] as EventPattern | undefined)?.[tag]
       const seen = [...this.#events.values()].map((event) => event[field] as EventPattern | undefined)
-      const absent = findAbsentField(
-        pattern[field],
+      const misfit = findMisfit(
+        // A timer may be given by its name or label.
+        typeof pattern[field] === 'object' ? pattern[field] : undefined,
         seen.filter((value) => wanted === undefined || value?.[tag] === wanted),
       )
-      if (absent === undefined) continue
-      const { given, meant } = absent
+      if (misfit === undefined) continue
+      if ('valueType' in misfit)
+        return {
+          text: `no such ${field} has a value of type ${misfit.valueType} in ${misfit.field}`,
+          doubt: 'undecided',
+        }
+      const { field: given, meant } = misfit
       if (meant !== undefined) throw refuse(`expected a field of the ${field}, got ${given}; did you mean ${meant}?`)
       return { text: `no such ${field} has a field ${given}`, doubt: 'undecided' }
     }

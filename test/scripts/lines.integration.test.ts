@@ -164,6 +164,8 @@ describe('a search that was cut short never says "impossible"', () => {
     ['the condition of line 1 gave no answer', () => follow([{ until: ({ nodes }) => nodes.bank[1]!.charges > 0 }])],
     ['the condition of line 1 gave no answer', () => follow([{ until: () => undefined as never }])],
     ['no such message has a field colour', () => follow([{ type: 'deliver', message: { colour: 'red' } as never }])],
+    ['a value of type string in attempt', () => follow([{ type: 'deliver', message: { attempt: '1' } as never }])],
+    ['no timer has the label', () => follow([{ type: 'timeout', timer: 'retry(n:1)' as never }])],
     ['a doubt', () => follow([never], payments, 'careless', { findDoubt: () => 'a doubt' })],
     ["the machine's constraint", () => followActions([{ until: ({ visitors }) => visitors === 3 }], houseWith(2))],
   ])('%s', (reason, attempt) => {
@@ -233,6 +235,7 @@ describe('a mistake is an error', () => {
     [{ action: 'Entre' }, 'did you mean Enter?'],
     [{ among: ['Open(frnt)'], until: () => true }, 'did you mean Open(front)?'],
     [{ action: 'Open', parameters: ['bakc'] }, 'did you mean Open(back)?'],
+    [{ action: 'Open', parameters: 'back' }, 'got values of other types'],
     [RETRY, 'expected { action }'],
   ])('%j for a machine', (line, message) => {
     expect(() => followActions([line] as never)).toThrow(message)
