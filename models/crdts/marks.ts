@@ -113,14 +113,25 @@ const list: Marks<Rga> = {
     a.every((one) => b.some((other) => other.time.equals(one.time) && (other.isRemoved || !one.isRemoved))),
 }
 
-const addWinsSet = dottedMarks(
-  ({ value }) => String(value),
-  (element, { value }) => element === String(value),
-)
-const orMap = dottedMarks(
-  ({ key, value }) => Entry({ key: key!, value: value! }),
-  (entry, { key }) => entry.key === key,
-)
+const marksByType: Readonly<Record<StateBasedName, Marks<unknown>>> = {
+  'g-counter': gCounter,
+  'pn-counter': pnCounter,
+  'g-set': gSet,
+  '2p-set': twoPhaseSet,
+  'or-set': orSet,
+  'add-wins-set': dottedMarks(
+    ({ value }) => String(value),
+    (element, { value }) => element === String(value),
+  ),
+  'lww-register': lwwRegister,
+  'mv-register': mvRegister,
+  'lww-map': lwwMap,
+  'or-map': dottedMarks(
+    ({ key, value }) => Entry({ key: key!, value: value! }),
+    (entry, { key }) => entry.key === key,
+  ),
+  list,
+}
 
 /** Whether a value has the representation that the marks read. */
 type Shape = (value: unknown) => boolean
@@ -153,19 +164,23 @@ function forShape<S>(shape: Shape, { markOf, isWithin }: Marks<S>): Marks<unknow
   }
 }
 
-export const marks: Readonly<Record<StateBasedName, Marks<unknown>>> = {
-  'g-counter': forShape(counts, gCounter),
-  'pn-counter': forShape(record({ up: counts, down: counts }), pnCounter),
-  'g-set': forShape(isSet, gSet),
-  '2p-set': forShape(record({ added: isSet, removed: isSet }), twoPhaseSet),
-  'or-set': forShape(record({ additions: isMap, removed: isSet }), orSet),
-  'add-wins-set': forShape(dots(anything), addWinsSet),
-  'lww-register': forShape(register, lwwRegister),
-  'mv-register': forShape(collection(isSet, record({ vector: counts })), mvRegister),
-  'lww-map': forShape(collection(isMap, register), lwwMap),
-  'or-map': forShape(dots(record({ key: anything })), orMap),
-  list: forShape(collection(isList, record({ element: anything, time, isRemoved: anything })), list),
+const shapes: Readonly<Partial<Record<string, Shape>>> = {
+  'g-counter': counts,
+  'pn-counter': record({ up: counts, down: counts }),
+  'g-set': isSet,
+  '2p-set': record({ added: isSet, removed: isSet }),
+  'or-set': record({ additions: isMap, removed: isSet }),
+  'add-wins-set': dots(anything),
+  'lww-register': register,
+  'mv-register': collection(isSet, record({ vector: counts })),
+  'lww-map': collection(isMap, register),
+  'or-map': dots(record({ key: anything })),
+  list: collection(isList, record({ element: anything, time, isRemoved: anything })),
 }
+
+export const marks = Object.fromEntries(
+  Object.entries(marksByType).map(([type, ofType]) => [type, forShape(shapes[type] ?? anything, ofType)]),
+) as Readonly<Record<StateBasedName, Marks<unknown>>>
 
 /** Whether the state or mark `b` has every update that `a` has. */
 export const isStateWithin = (type: StateBasedName, a: unknown, b: unknown): boolean => marks[type].isWithin(a, b)
