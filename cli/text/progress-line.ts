@@ -33,7 +33,7 @@ export class ProgressLine {
 
   /**
    * On a terminal, drops parts until the line fits, because erasing a wrapped line leaves its first rows behind. The first
-   * part stays, and so does the last, which is the elapsed time. The last column stays free: some terminals wrap as soon as it is written.
+   * part stays, and the last, which is the elapsed time, goes last. The last column stays free: some terminals wrap as soon as it is written.
    */
   draw(parts: readonly string[]): void {
     if (!this.isShown) return
@@ -45,7 +45,7 @@ export class ProgressLine {
     const { stderr } = currentIo()
     const width = (stderr.columns || COLUMNS_DEFAULT) - 1
     const kept = [...parts]
-    while (kept.length > 2 && widthOf(kept.join(' · ')) > width) kept.splice(-2, 1)
+    while (kept.length > 1 && widthOf(kept.join(' · ')) > width) kept.splice(Math.max(1, kept.length - 2), 1)
     stderr.write(ERASE + firstColumns(kept.join(' · '), width))
     this.#isDrawn = true
   }
