@@ -145,10 +145,11 @@ export const wallet = protocol({
     ledger: {
       init: () => Map<string, number>(),
       observe: (ledger, { role, event, before, after }) => {
-        if (role !== 'replica' || event.type !== 'receive' || event.message.type !== 'top-up') return ledger
-        const { key } = event.message
-        const charged = after.credits.get(key, 0)
-        return charged > before.credits.get(key, 0) && charged > ledger.get(key, 0) ? ledger.set(key, charged) : ledger
+        // A variant may charge from a timer. Other messages only report what was charged elsewhere.
+        const mayCharge = event.type === 'timeout' || (event.type === 'receive' && event.message.type === 'top-up')
+        if (role !== 'replica' || !mayCharge) return ledger
+        const raised = after.credits.filter((charged, key) => charged > before.credits.get(key, 0))
+        return ledger.mergeWith((known, charged) => Math.max(known, charged), raised)
       },
     },
   },

@@ -119,8 +119,11 @@ export function inheritedText({ from, status, reason }: InheritedExpectation): s
       return `the expected violation of ${from} was not found`
     case 'lapsed':
       return `a new anomaly, not inherited from ${from}`
-    case 'unknown':
-      return `it is unknown whether this is inherited from ${from}: ${reason}; the suite option acceptedAnomalies skips this comparison`
+    case 'unknown': {
+      // A check that goes on to its end decides this, so there is nothing to accept yet.
+      const advice = reason === NOT_COMPARED.reason ? '' : '; the suite option acceptedAnomalies skips this comparison'
+      return `it is unknown whether this is inherited from ${from}: ${reason}${advice}`
+    }
   }
 }
 
@@ -130,6 +133,7 @@ export function unexcusedText(name: string, inherited: InheritedExpectation): st
     inherited.status === 'lapsed'
       ? `the original ${inherited.from} cannot violate this property with the same operations, faults and choices`
       : `it is unknown whether this is inherited from ${inherited.from}: ${inherited.reason}`
+  if (inherited.reason === NOT_COMPARED.reason) return finding
   return `${finding}. If you intend this anomaly, ${acceptanceAdvice(name)}`
 }
 

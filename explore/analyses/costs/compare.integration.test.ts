@@ -69,16 +69,22 @@ test('moving a message to a timer saves nothing', () => {
   expect(compareCosts(reacting([setTimer('later')]), reacting([ack]), never)).toEqual([])
 })
 
-test('a run that has spent its timeouts saves nothing', () => {
-  const deferred = variant(twoPhaseCommit, 'deferred', (original) => ({
-    participant: {
-      receive: { prepare: (state) => next(state, setTimer('later')) },
-      timeout: {
-        later: (state, context) =>
-          original.participant.receive.prepare(state, { type: 'prepare', from: 'coordinator' }, context),
-      },
+const deferred = variant(twoPhaseCommit, 'deferred', (original) => ({
+  participant: {
+    receive: { prepare: (state) => next(state, setTimer('later')) },
+    timeout: {
+      later: (state, context) =>
+        original.participant.receive.prepare(state, { type: 'prepare', from: 'coordinator' }, context),
     },
-  }))
+  },
+}))
+
+test('an added timer fires before those of the base, so it causes no retry', () => {
+  const system = new System(erased(deferred), { config: { timeouts: 9 } })
+  for (let run = 0; run < 20; run++) expect(measureRun(system, run)).toMatchObject({ messages: 6, isFinished: true })
+})
+
+test('a run that has spent its timeouts saves nothing', () => {
   const cut = { protocol: erased(deferred), options: { config: 'willing', faults: { timeout: 0 } } }
   expect(measureRun(new System(cut.protocol, cut.options), 0)).toMatchObject({ isFinished: false, hasPending: true })
   expect(compareCosts(cut, willing, never)).toEqual([])

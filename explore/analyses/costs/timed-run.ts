@@ -3,7 +3,16 @@
  * arrive at the same time do so in any order. A timer fires only if no message can arrive, as if timeouts were long.
  */
 import seedrandom from 'seedrandom'
-import { canonicalText, clientOf, EVENT, isQuiescent, kindOf, type System, toJson } from '../../../kernel/index.js'
+import {
+  canonicalText,
+  clientOf,
+  EVENT,
+  isQuiescent,
+  kindOf,
+  type State,
+  type System,
+  toJson,
+} from '../../../kernel/index.js'
 import { afterStep, type ChainedState, positionInFlight, stepsOfKinds, takeChained, withChainsOf } from './chains.js'
 
 export interface OperationCost {
@@ -81,10 +90,16 @@ export function measureRun(system: System, index: number): RunCost {
 function nextEvents(system: System, { state, messages }: ChainedState, prefersInvocation: boolean): number[] {
   const enabled = stepsOfKinds(system, state, EVENT.deliver, EVENT.invoke, EVENT.timeout, EVENT.tick)
   const deliveries = enabled.filter((event) => kindOf(event) === EVENT.deliver)
-  if (deliveries.length === 0) return enabled
+  if (deliveries.length === 0) return withAddedTimersFirst(system, state, enabled)
   const invocations = enabled.filter((event) => kindOf(event) === EVENT.invoke)
   if (prefersInvocation && invocations.length > 0) return invocations
   const arrivals = deliveries.map((event) => messages[positionInFlight(system, state, event)]!)
   const earliest = Math.min(...arrivals)
   return deliveries.filter((_, i) => arrivals[i] === earliest)
+}
+
+/** An added timer, such as a flush, is taken to be shorter than the base's timeouts, which would otherwise add their retries. */
+function withAddedTimersFirst(system: System, state: State, enabled: number[]): number[] {
+  const isAdded = (event: number): boolean => system.isFreeFiring(state, event)
+  return enabled.some(isAdded) ? enabled.filter((event) => kindOf(event) !== EVENT.timeout || isAdded(event)) : enabled
 }
