@@ -6,8 +6,15 @@ import { nearestName } from '../../kernel/base/index.js'
 const isPlainObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !isValueObject(value)
 
-/** An object matches a value that has at least its fields, an array one with exactly its elements, and anything else its equal. */
-export function matchesPattern(pattern: unknown, value: unknown): boolean {
+/** Any collection, native or not, stands for the array of its elements or entries. */
+const asArray = (pattern: unknown): unknown =>
+  pattern instanceof Map || pattern instanceof Set || isCollection(pattern)
+    ? [...(pattern as Iterable<unknown>)]
+    : pattern
+
+/** An object matches a value that has at least its fields, a collection one with exactly its elements, and anything else its equal. */
+export function matchesPattern(given: unknown, value: unknown): boolean {
+  const pattern = asArray(given)
   if (Array.isArray(pattern)) return matchesElements(pattern, value)
   if (!isPlainObject(pattern)) return is(pattern, value)
   const fields = fieldsOf(value)
@@ -48,7 +55,8 @@ type Misfit =
   | { readonly field: string; readonly valueType: string }
 
 /** Finds a field that none of the values has, or in which none has a value of the pattern's type. */
-export function findMisfit(pattern: unknown, values: readonly unknown[], field = ''): Misfit | undefined {
+export function findMisfit(part: unknown, values: readonly unknown[], field = ''): Misfit | undefined {
+  const pattern = asArray(part)
   // A field that has only been null may take any type later.
   const types = values.flatMap((value) => (value === null || value === undefined ? [] : typeof value))
   const hasType = pattern !== null && pattern !== undefined
@@ -57,18 +65,18 @@ export function findMisfit(pattern: unknown, values: readonly unknown[], field =
     const elements = values.flatMap((value) =>
       Array.isArray(value) || isCollection(value) ? [...(value as Iterable<unknown>)] : [],
     )
-    return pattern.map((part) => findMisfit(part, elements, field)).find((misfit) => misfit !== undefined)
+    return pattern.map((element) => findMisfit(element, elements, field)).find((misfit) => misfit !== undefined)
   }
   const records = values.flatMap((value) => fieldsOf(value) ?? [])
   if (!isPlainObject(pattern) || records.length === 0) return undefined
   const known = [...new Set(records.flatMap((fields) => [...fields.keys()]))]
   // The keys of a map are data, and may well be absent.
   const isMap = values.some(isKeyed)
-  for (const [given, part] of Object.entries(pattern)) {
-    if (part !== undefined && !isMap && !known.includes(given))
+  for (const [given, wanted] of Object.entries(pattern)) {
+    if (wanted !== undefined && !isMap && !known.includes(given))
       return { field: given, meant: findMeantName(given, known) }
     const parts = records.map((fields) => fields.get(given))
-    const nested = findMisfit(part, parts, given)
+    const nested = findMisfit(wanted, parts, given)
     if (nested !== undefined) return nested
   }
   return undefined
