@@ -45,7 +45,8 @@ function stepsOf(markdown: string, subcommands: readonly string[]): Step[] {
     if (lang === 'diff') steps.push({ diff: text })
     else if (lang === 'text') Object.assign(steps.at(-1)!, { output: text })
     else if (lang === 'yaml') add([...text.matchAll(/\brun: (.*)/g)].map(([, line]) => line!))
-    else add(text.split('\n'))
+    // The files that a page shows are in its first folder, so a block's `cd` ends with that block.
+    else add([...text.split('\n'), ...(/^cd /m.test(text) ? ['cd ..'] : [])])
   })
   return steps
 }
