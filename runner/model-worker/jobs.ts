@@ -23,12 +23,9 @@ import { isWatchedJob } from '../causes/reached-sites.js'
 import { answerChange, isJudgingJob, withComparedSteps } from '../change/index.js'
 import { answerCompare, isCompareJob } from '../check/compare/worker.js'
 import { RUNS_DEFAULT } from '../check/options.js'
-import { rerunFailure } from '../check/saved-failures/rerun-worker.js'
-import { answerWitnessJob } from '../check/saved-failures/witness-worker.js'
 import { adviseAll } from '../counterexamples/advice-worker.js'
 import { answerBaseComparison } from '../counterexamples/base-comparison.js'
 import { modelOf, replayOnModel } from '../counterexamples/model-of-trace.js'
-import { runReplay } from '../counterexamples/replay.js'
 import { answerDeadlineJob } from '../deadlines/index.js'
 import { createSearchWorkers } from '../exhaust/search-threads.js'
 import { searchStates } from '../exhaust/search-worker.js'
@@ -97,7 +94,7 @@ async function answer(
 ): Promise<JobAnswer> {
   const { shouldStop, onProgress } = context
   if (job.type === 'load') return loadSignature(job.file)
-  if (job.type === 'replay') return (await runReplay(job.request)).output
+  if (job.type === 'replay') return (await (await import('../counterexamples/replay.js')).runReplay(job.request)).output
   if (job.type === 'shrink') return shrinkTrace(job.request, context)
   if (job.type === 'scenario' || job.type === 'shrinkScenario')
     return (await import('../check/vary/worker.js')).answerVary(job, shouldStop)
@@ -175,9 +172,14 @@ async function answer(
       return findWitness(sampler, job.target, job.request, context)
     case 'replayWitnesses':
     case 'recordWitnesses':
-      return answerWitnessJob(sampler, job)
+      return (await import('../check/saved-failures/witness-worker.js')).answerWitnessJob(sampler, job)
     case 'rerun':
-      return rerunFailure(sampler, job.target, job.request, context)
+      return (await import('../check/saved-failures/rerun-worker.js')).rerunFailure(
+        sampler,
+        job.target,
+        job.request,
+        context,
+      )
   }
 }
 
