@@ -78,5 +78,7 @@ function detachCall(answerOf: (view: AnyView) => unknown, view: AnyView): () => 
       return [...inFlight]
     },
   }
-  return () => answerOf(copy as AnyView) === true
+  const holds = (): boolean => answerOf(copy as AnyView) === true
+  // A predicate that compares by identity may tell the copy from the view, and then its answer shows nothing.
+  return holds() ? holds : () => true
 }

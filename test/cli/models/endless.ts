@@ -1,6 +1,6 @@
 /** Models that hang, each in a different place, and models that exhaust the memory. */
 import { always, sometimes, suite } from 'faultline'
-import { isInDirectRun } from './direct-run.js'
+import { isInDirectRun, isRepeatedCall } from './direct-run.js'
 import { a, B, next, pingWith, protocol, role, shared } from './ping.js'
 
 function forEver(): never {
@@ -42,6 +42,7 @@ let isFound = false
 /** Hangs on any evaluation after the first violation, so sampling finishes but shrinking does not. */
 export const shrinking = suite(pingWith('shrinking'), [
   always('fewer than three pings arrive', ({ nodes, inFlight }) => {
+    if (isRepeatedCall()) return true
     if (isFound) forEver()
     const isViolated = nodes.b[0]!.pings === 3 && inFlight.length >= 0
     isFound = isViolated && !isInDirectRun()
@@ -61,6 +62,7 @@ let isCaught = false
 /** Like `shrinking`, but exhausts the memory instead of hanging. */
 export const hoardingLater = suite(pingWith('hoarding-later'), [
   always('fewer than three pings arrive', ({ nodes, inFlight }) => {
+    if (isRepeatedCall()) return true
     while (isCaught) hoard.push(new Array<number>(10_000).fill(hoard.length))
     const isViolated = nodes.b[0]!.pings === 3 && inFlight.length >= 0
     isCaught = isViolated && !isInDirectRun()
