@@ -53,7 +53,7 @@ test('a name without a close match lists all names, or the nearest if there are 
       /the nearest are [^,]+, [^,]+, [^,]+ \(faultline list raft --verbose shows all\)\s*$/,
     ],
     ['check two-phase-commit/zzz', /expected impatient-participant, decision-not-logged, silence-is-consent/],
-    ['check two-phase-commit --config zzz', /expected willing, one-unwilling, three-willing, coordinator-lost/],
+    ['check wallet --config zzz', /expected any-replica, linearizable, linearizable-slow-answer, sticky/],
   ])
 })
 
@@ -61,7 +61,7 @@ test('a property that does not apply is rejected with the configurations in whic
   const property = 'the client is told to have committed'
   await expectRefused(
     ['check', 'two-phase-commit', '--config', 'one-unwilling', '--property', property],
-    /expected a config in which '.*' applies \(willing, three-willing, coordinator-lost, general\), got one-unwilling/,
+    /expected a config in which '.*' applies \(willing, three-willing, coordinator-lost, sole-participant, general\), got one-unwilling/,
   )
 })
 

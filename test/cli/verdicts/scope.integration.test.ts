@@ -90,9 +90,11 @@ describe('a suite that lists its expected violations by name', () => {
     expect(stdout).toMatch(
       /· general +violated, with no expectation: 'never aborts'|· general\n +violated, with no expectation/,
     )
-    expect(oneLine(stdout)).toContain('No expectation, so not counted: two-phase-commit (general) and')
+    expect(oneLine(stdout)).toMatch(/No expectation, so not counted: .*two-phase-commit \(general\) and/)
     expect(stdout).toContain('Passed, with 5 expected violations, where the suite has an expectation.')
-    expect(stdout).toMatch(/^Next +see a violation with no expectation: faultline check \S+ --config general$/m)
+    expect(stdout).toMatch(
+      /^Next +see a violation with no expectation: faultline check \S+ --config sole-participant$/m,
+    )
   })
 
   test('still expects the property to hold in its own configuration of that name', async () => {
