@@ -1,4 +1,4 @@
-import { List, Map as ImmutableMap, Set as ImmutableSet } from 'immutable'
+import { Map as ImmutableMap, Set as ImmutableSet, List } from 'immutable'
 import { expect, test } from 'vitest'
 import { findMisfit, matchesPattern } from './patterns.js'
 

@@ -1,8 +1,8 @@
 /** Answers the jobs of scripts. Each has a system of its own, so that it leaves no trace in the tables of other searches. */
 
-import { diagnose } from '../../explore/judging/coverage/index.js'
 import { compareDirectRuns } from '../../explore/analyses/direct/index.js'
 import { Sampler } from '../../explore/index.js'
+import { diagnose } from '../../explore/judging/coverage/index.js'
 import { conditionsOfScript, continueScript, followScript } from '../../explore/scripts/index.js'
 import { isScript } from '../../kernel/base/property-kinds/index.js'
 import { PHASE_BUDGETS } from '../check/budgets.js'
