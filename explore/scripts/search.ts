@@ -52,7 +52,7 @@ export class ScriptSearch {
   readonly #starts: number[]
   /** By line: its positions in the order of discovery, and how many of the first are known to be expanded. */
   readonly #queues: { readonly positions: Position[]; head: number }[]
-  /** The order must not depend on a seed, since the verdict has none. */
+  /** The seed is fixed, so that a script's verdict does not depend on `--seed`. */
   readonly #random = seededSource('script')
   #furthest: Position | undefined
   #size = 0

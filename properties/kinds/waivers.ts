@@ -12,7 +12,7 @@ export const isWaived = ({ waived = {} }: Pick<Suite, 'waived'>, name: string): 
 const findProperty = (properties: readonly AnyProperty[], key: string): AnyProperty | undefined =>
   properties.find(({ name }) => name === key) ?? properties.find(({ title }) => title === key)
 
-/** Returns the reasons by the lemmas' names. */
+/** Validates the option `waived`, and returns a map from each lemma's name to its reason. */
 export function resolveWaivers(
   model: string,
   given: unknown,
@@ -42,7 +42,7 @@ export function resolveWaivers(
   return waived
 }
 
-/** Returns the reasons by the properties' names. */
+/** Validates the option `acceptedAnomalies`, and returns a map from each property's name to its reason. */
 export function resolveAcceptedAnomalies(
   model: string,
   given: unknown,

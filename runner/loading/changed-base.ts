@@ -15,7 +15,10 @@ export function changedBaseOf(suite: Suite): AnyProtocol | undefined {
   return base === undefined || hasSameCode(base, protocol) ? undefined : base
 }
 
-/** The model before the last change. A variant is compared with the one it was made from, whose own changes would hide its. */
+/**
+ * Returns the model that this one was directly derived from. Compared with the root instead, a variant of a variant would be
+ * credited with its parent's differences.
+ */
 export function previousModelOf(suite: Suite): AnyProtocol | undefined {
   const base = changedBaseOf(suite)
   return base !== undefined && suite.protocol.variant !== null ? (baseOf(suite.protocol) ?? base) : base

@@ -106,7 +106,10 @@ export class ProgressChecker {
     this.#findUndecidedWait(properties, list)
   }
 
-  /** The search has met such a wait if it has left a note. The probe may have skipped its state, or seen the wait end. */
+  /**
+   * Attaches a run to each property whose diagnostics report an undecided wait but which has no stall yet. That happens if the
+   * progress probe did not sample the waiting state, or found a continuation in which the wait ends.
+   */
   #findUndecidedWait(properties: readonly AnyProperty[], list: CandidateList | undefined): void {
     const { system } = this.judge
     const report = system.cluster.guards.diagnostics.toReport()

@@ -37,7 +37,7 @@ export function dueTimersOf(
     // Beside a periodic timer the states are endless in any case, and each would need a look-ahead of its own.
     if (step.timers.some((other) => other.poll === undefined && isPeriodic(step, other))) return true
     const now = timer.dueTick === undefined ? 0 : clock.now
-    // The idle probe must find no effect that this misses, or its state would have no way to go on.
+    // Look as far ahead as the idle probe does. Otherwise a state could be non-quiescent, yet have no enabled timer.
     const rounds = program.idleRounds * (pendingOperationsOf(state).length === 0 ? 1 : HANG_FACTOR)
     const known = getOrInsert(repetitions, step, () => new Map<string, boolean>())
     return !getOrInsert(known, `${timer.id} ${now} ${rounds}`, () =>
