@@ -14,6 +14,7 @@ import {
   type System,
   viewOf,
 } from '../../kernel/index.js'
+import { observerTable } from '../../kernel/internal.js'
 import type { AnyProperty } from '../../properties/index.js'
 
 /** A program's nodes run in sandboxes, which share no object with a property. */
@@ -48,15 +49,21 @@ export function withChangeDetection<Answer>(
     const answer = answerOf(view)
     if (answer !== true) return stillHolds() ? answer : true
     if (state !== undefined && !firstHeldCalls.has(property))
-      firstHeldCalls.set(property, detachCall(answerOf, viewOf(system, state)))
+      firstHeldCalls.set(property, detachCall(answerOf, viewOf(system, state), observersIn(system, state)))
     return true
   }
 }
 
+function observersIn({ observers, at }: System, state: State): object {
+  const states: unknown[] = []
+  for (const index of observers.names.keys()) states.push(observers.valueOf(state[at.observers]!, index))
+  return observerTable(observers.names, (index) => states[index])
+}
+
 /** The call does not keep the tables of the system alive. It gets new arrays each time, since a predicate may change them. */
-function detachCall(answerOf: (view: AnyView) => unknown, view: AnyView): () => boolean {
+function detachCall(answerOf: (view: AnyView) => unknown, view: AnyView, observers: object): () => boolean {
   const { ids, config, time, history, inFlight } = view
-  const [roles, observers] = [Object.entries(view.nodes), { ...view.observers }]
+  const roles = Object.entries(view.nodes)
   const all = Object.values(ids).flat()
   const states = new Map<NodeId, unknown>()
   for (const id of all) states.set(id, view.stateOf(id))

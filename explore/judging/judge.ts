@@ -199,6 +199,7 @@ export class Judge {
   #guard(property: AnyProperty, part: (view: AnyView) => boolean): (view: AnyView) => PropertyAnswer {
     // Slips are looked for only in code that the user can edit.
     const scope = this.system.cluster.guards.propertyScope(property.name, isShipped(predicateOf(property)))
+    scope.isLemma ||= property.lemma === true
     return (view) => {
       const answer = runGuarded(scope, evaluate, [part, view]) as PropertyAnswer
       const location = typeof answer === 'string' && isReachability(property) && declarationOf(property)?.location

@@ -7,6 +7,7 @@ const extendedRoles = new WeakMap<object, object>()
 const variantBases = new WeakMap<ErasedProtocol, AnyProtocol>()
 const definitions = new WeakSet<ErasedProtocol>()
 const simplifiable = new WeakSet<object>()
+const definitionsWithLemmas = new WeakSet<ErasedProtocol>()
 
 export function markExtended<Role extends object>(role: Role, base?: object): Role {
   if (base !== undefined) extendedRoles.set(role, base)
@@ -45,6 +46,13 @@ export function baseOf({ definition }: AnyProtocol): AnyProtocol | undefined {
     .find((each) => each !== undefined && each !== definition)
   return variantBases.get(definition) ?? (owner && { name: owner.name, variant: null, definition: owner })
 }
+
+export function markHasLemmas({ definition }: AnyProtocol): void {
+  definitionsWithLemmas.add(definition)
+}
+
+/** Whether a suite of the protocol has lemmas. */
+export const hasLemmas = ({ definition }: AnyProtocol): boolean => definitionsWithLemmas.has(definition)
 
 /** The permission belongs to the predicate, so a property keeps it in another suite, and loses it with another predicate. */
 export function markSimplifiable(predicates: readonly object[]): void {

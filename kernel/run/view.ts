@@ -8,6 +8,7 @@ import { trapUnknownReads } from '../guards/unknown-fields.js'
 import type { AnyView } from '../protocol/view-types.js'
 import { protocolName } from '../system/cluster.js'
 import { NETWORK_BIT, type State, slotBit } from '../system/layout.js'
+import { readObserver } from '../system/stopped-observer.js'
 import type { System } from '../system/system.js'
 import { guardState } from '../user-code/scope.js'
 import { CONFIG, HISTORY, IDS, IN_FLIGHT, NODES, OBSERVERS as OBSERVER_TABLE, roleShape } from '../user-code/shapes.js'
@@ -70,12 +71,10 @@ function viewAt(system: System, cursor: Cursor): AnyView {
       return watchArray(own.map(stateAt), shape)
     })
   }
-  const observers = trapUnknownReads({}, OBSERVER_TABLE)
-  for (const [i, name] of system.observers.names.entries())
-    defineLazy(observers, name, () => {
-      cursor.onRead(OBSERVERS - i)
-      return system.observers.valueOf(cursor.state[at.observers]!, i)
-    })
+  const observers = observerTable(system.observers.names, (index) => {
+    cursor.onRead(OBSERVERS - index)
+    return system.observers.valueOf(cursor.state[at.observers]!, index)
+  })
   const view = trapUnknownReads({ nodes })
   defineLazy(view, 'ids', () => watchValue(ids, IDS))
   // The adapter of a machine finds the running machine by the identity of its configuration.
@@ -106,6 +105,13 @@ function viewAt(system: System, cursor: Cursor): AnyView {
   }
   const whole = Object.assign(view, { isUp, stateOf }) as unknown as AnyView
   return implementationOf(cluster.protocol.definition)?.guardView(whole) ?? whole
+}
+
+/** @internal The `observers` of a view. They are read on demand, so that a stopped one affects only its readers. */
+export function observerTable(names: readonly string[], stateOf: (index: number) => unknown): object {
+  const table = trapUnknownReads({}, OBSERVER_TABLE)
+  for (const [index, name] of names.entries()) defineLazy(table, name, () => readObserver(name, stateOf(index)))
+  return table
 }
 
 function defineLazy(target: object, name: string, compute: () => unknown): void {

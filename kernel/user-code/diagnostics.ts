@@ -38,6 +38,7 @@ export type WarningCode =
   | 'shared-state'
   | 'smaller-configuration'
   | 'stopped-node'
+  | 'stopped-observer'
   | 'throwing-predicate'
   | 'unchecked'
   | 'unknown-field'

@@ -30,6 +30,8 @@ export class GuardScope {
   declare indexSource: (file?: string) => DeclaredNames
   /** @internal The name of the property that runs in this scope, if one does. */
   property: string | undefined = undefined
+  /** @internal Whether that property is a lemma. */
+  isLemma = false
 
   constructor(
     readonly place: string,

@@ -1,9 +1,10 @@
 /** A state of a protocol, with the values in it as its handlers and observers returned them. */
+
 import { Map as ImmutableMap } from 'immutable'
 import { getOrInsert } from '../../../kernel/base/index.js'
 import { separateRepeats } from '../../../kernel/guards/index.js'
 import { type AnyView, type NodeId, type State, type System, viewOf } from '../../../kernel/index.js'
-import type { Transition } from '../../../kernel/internal.js'
+import { observerTable, type Transition } from '../../../kernel/internal.js'
 import type { ValueForm } from './direct-model.js'
 
 interface ReturnedValues {
@@ -72,6 +73,7 @@ export class ClusterValues {
     // As in searches, each read gives a new array, in which `a === b` means the same element.
     for (const [role, own] of Object.entries(ids))
       Object.defineProperty(nodes, role, { enumerable: true, get: () => separateRepeats(own.map(stateOf)) })
+    const observers = system.observers.names.map((_, index) => this.observer(index, form))
     let entries: readonly object[] | undefined
     const listInFlight = (): object[] => {
       entries ??= viewOf(system, stored).inFlight.map((entry) => ({
@@ -87,7 +89,7 @@ export class ClusterValues {
       isUp: (id: NodeId) => system.isUp(stored, this.#indexOf(id)),
       nodes,
       stateOf,
-      observers: Object.fromEntries(this.system.observers.names.map((name, i) => [name, this.observer(i, form)])),
+      observers: observerTable(system.observers.names, (index) => observers[index]),
       get inFlight() {
         return listInFlight()
       },

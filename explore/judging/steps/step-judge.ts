@@ -28,6 +28,7 @@ export abstract class StepJudge {
   ) {
     // Here and below, slips are looked for only in code that the user can edit.
     this.scope = source.scopeOf(property.name, isShipped(predicateOf(property)))
+    this.scope.isLemma = property.lemma === true
   }
 
   /** `event` is a key of the source. */
