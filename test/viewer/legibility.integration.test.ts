@@ -24,6 +24,15 @@ test.each([900, 881, 750])('in a window %i px high, the top row and the last are
   expect(last.y + last.height).toBeLessThanOrEqual(foot.y + 1)
 })
 
+test('on a narrow screen, a short run opens at its start, and then follows the selected step', async () => {
+  const { page } = await opened(await pageOf(longTrace(10)), { viewport: { width: 390, height: 844 } })
+  await page.waitForSelector('.rows.stacked')
+  const scrolled = () => page.locator('.scroller').evaluate(({ scrollTop }) => scrollTop)
+  await expect.poll(scrolled).toBe(0)
+  await page.keyboard.press('End')
+  await expect.poll(scrolled).toBeGreaterThan(0)
+})
+
 test('on a narrow screen, no message crosses a caption', async () => {
   const { page } = await opened(await pageOf(failoverLosesWrite), { viewport: { width: 390, height: 844 } })
   await page.waitForSelector('.rows.stacked')

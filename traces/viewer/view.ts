@@ -32,6 +32,8 @@ export interface TraceView {
   readonly choices: Choices
   /** The selected step; 0 is the initial state. */
   readonly step: Signal<number>
+  /** Whether the reader, or a link, has asked for a step. Until then, the last one is selected. */
+  readonly hasNavigated: Signal<boolean>
   /** The base of state diffs: a pinned step, or the previous one. */
   readonly base: Signal<number | 'previous'>
   readonly baseStep: ReadonlySignal<number>
@@ -98,6 +100,7 @@ export function traceViewOf(report: Report): TraceView {
       computed(() => tab.value === WHAT_IF),
     ),
     step,
+    hasNavigated: signal(false),
     base,
     baseStep: computed(() =>
       base.value === 'previous' ? Math.max(0, step.value - 1) : Math.min(base.value, shown.value.steps.length),
@@ -149,7 +152,8 @@ export function violatedStepOf({ report, violated }: ReportedPath): number | und
 export const isLivenessReport = ({ property }: Report): boolean => isLiveness(property)
 
 /** Selects a step, clamped to the run. */
-export function goTo({ step, report }: TraceView, number: number): void {
+export function goTo({ step, hasNavigated, report }: TraceView, number: number): void {
+  hasNavigated.value = true
   step.value = Math.max(0, Math.min(report.steps.length, number))
 }
 

@@ -31,6 +31,8 @@ import { Heads } from './heads.js'
 import { remarksOn } from './remarks.js'
 
 const MARGIN_ROWS = 6
+/** A wide window shows a run of this length whole. A phone cannot, so it opens the run where the reader begins. */
+const SHORT_RUN_STEPS = 12
 
 export function Diagram({ view }: { view: TraceView }) {
   const scroller = useRef<HTMLDivElement>(null)
@@ -77,10 +79,13 @@ export function Diagram({ view }: { view: TraceView }) {
     return () => observer.disconnect()
   }, [])
 
+  const openedReport = useRef(report).current
+  const isAsOpened = !view.hasNavigated.value && report === openedReport && !view.isSideBySide.value
+  const opensAtStart = isAsOpened && geometry.isStacked && report.steps.length <= SHORT_RUN_STEPS
   useLayoutEffect(() => {
     const element = scroller.current
-    if (element !== null) scrollRowIntoView(element, folding.rowOf(step), geometry)
-  }, [step, row, size.height, folding])
+    if (element !== null) scrollRowIntoView(element, opensAtStart ? 0 : folding.rowOf(step), geometry)
+  }, [step, row, size.height, folding, opensAtStart])
 
   return (
     <div class="panel diagram">
