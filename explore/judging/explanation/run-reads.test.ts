@@ -9,11 +9,13 @@ import { explain } from '../recorded.js'
 
 const { role, next, send, protocol } = vocabulary<{ role: 'shop'; message: { type: 'restock' | 'upgrade' } }>()
 const Account = Record({ plan: 'free', seats: 1 })
+const Parcel = Record({ customer: 'Alexandra', street: 'Baker Street', city: 'London', zone: 1 })
 const Shop = Record({
   account: Account(),
   former: Account(),
   stock: ImmutableMap(Range(0, 500).map((item): [string, number] => [`item${item}`, 0])),
   log: List<string>(),
+  parcels: List([1, 1, 1, -7].map((zone) => Parcel({ zone }))),
 })
 const shops = protocol({
   name: 'shops',
@@ -87,4 +89,11 @@ test('describes the other members of the view', () => {
 
 test('states the verdict if nothing was read', () => {
   expect(whyOf(() => 0)).toEqual(["'it is fine' does not hold @2."])
+})
+
+test('a collection that does not fit keeps the entry that decides, or else the fields that were read', () => {
+  const decisive = ['shop.parcels[3].zone = -7 (from the start).']
+  expect(whyOf(({ parcels }) => parcels.every(({ zone }) => zone > 0))).toEqual(decisive)
+  expect(whyOf(({ parcels }) => parcels.some(({ zone }) => zone < 0))).toEqual(decisive)
+  expect(whyOf(({ parcels }) => parcels.count(({ zone }) => zone < 0))[0]).toContain('zone -7')
 })

@@ -11,7 +11,7 @@ import type { ExplanationSentence, SentencePart } from '../../../traces/explanat
 import { widthOf } from '../../../traces/render/index.js'
 import { contrastedValueWords, NIL_TEXT, valueWords, WidthLimit } from '../../../traces/render/words/index.js'
 import { machineValuesRead } from './machine-values.js'
-import { type ReadDepth, type StateRead, trackReads } from './tracked-reads.js'
+import { type ReadDepth, recordFieldsRead, type StateRead, trackReads } from './tracked-reads.js'
 import { lastChange, mergeText, type ValueRead } from './value-sentences.js'
 
 type Reader = (view: AnyView) => unknown
@@ -34,6 +34,7 @@ export const valuesRead = (run: Run, property: PredicateProperty): ValueRead[] =
 function entriesRead(run: Run, property: PredicateProperty): ValueRead[] {
   const last = viewOf(run.system, run.last)
   const reads = shownReads(run, property.holds, 'entries')
+  const fields = recordFieldsRead(last, property.holds)
   const pathOf = ({ name, node = '' }: StateRead): string => name.slice(node.length)
   /** A property that reads the same part of several nodes probably compares them. Otherwise, any two values may be. */
   const comparedWith = (read: StateRead): unknown[] => {
@@ -43,7 +44,14 @@ function entriesRead(run: Run, property: PredicateProperty): ValueRead[] {
   }
   return reads.map((read) => ({
     describe: (width) => {
-      const value = describeValue(read, read.value(last), comparedWith(read), hiddenFieldsOf(run, read.name), width)
+      const value = describeValue(
+        read,
+        read.value(last),
+        comparedWith(read),
+        hiddenFieldsOf(run, read.name),
+        width,
+        fields,
+      )
       return `${read.name} ${read.source === 'isUp' ? 'is' : '='} ${value}`
     },
     since: lastChangeIn(run, read),
@@ -102,6 +110,7 @@ function describeValue(
   others: readonly unknown[],
   hidden: readonly string[],
   width: number,
+  readFields?: ReadonlySet<string>,
 ): string {
   if (source === 'isUp') return value ? 'up' : 'down'
   if (source === 'history') return listTail((value as AnyView['history']).map(describeEvent), width)
@@ -115,7 +124,7 @@ function describeValue(
   const shown =
     hidden.length === 0 ? json : Object.fromEntries(Object.entries(json!).filter(([field]) => !hidden.includes(field)))
   const compared = others.map((other) => toJson(other ?? null))
-  return contrastedValueWords(shown, compared, new WidthLimit(width))
+  return contrastedValueWords(shown, compared, new WidthLimit(width), readFields)
 }
 
 const ARGUMENT_WIDTH_MAX = 24

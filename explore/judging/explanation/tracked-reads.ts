@@ -1,7 +1,9 @@
 /** Finds the parts of a state that a predicate reads, by running it on proxies. */
 import { is, isList, isMap, isRecord, isSet } from 'immutable'
+import { Diagnostics, GuardScope, runGuarded } from '../../../kernel/guards/index.js'
 import { type AnyView, toJson } from '../../../kernel/index.js'
 import { valueWords, WidthLimit } from '../../../traces/render/words/index.js'
+import { VALUE_WIDTH_MAX } from './value-sentences.js'
 
 export interface StateRead {
   /** For example `server1.log`. For `isUp`, the node. */
@@ -37,6 +39,19 @@ export function trackReads(view: AnyView, predicate: (view: AnyView) => unknown,
   return trackReads(view, predicate, 'fields')
 }
 
+/** The names of the Record fields that `predicate` reads, including those in collections, where proxies do not reach. */
+export function recordFieldsRead(view: AnyView, predicate: (view: AnyView) => unknown): Set<string> {
+  const reads = new Map<object, Set<string>>()
+  try {
+    runGuarded(new GuardScope('explanation', new Diagnostics(), reads), predicate, [view])
+  } catch {
+    // The reads before an exception still count.
+  }
+  return new Set([...reads.values()].flatMap((fields) => [...fields]))
+}
+
+type EntryTest = (value: unknown, key: unknown, collection: unknown) => unknown
+
 interface Access extends StateRead {
   readonly parent: Access | undefined
   /** What the predicate receives for the value. */
@@ -50,6 +65,7 @@ interface Collection {
   readonly size: number
   get(key: unknown, fallback?: unknown): unknown
   has(key: unknown): boolean
+  findEntry(test: EntryTest): [key: unknown, value: unknown] | undefined
 }
 
 class ReadTracker {
@@ -119,6 +135,15 @@ class ReadTracker {
       const found = child(isList(target) ? `[${words(member)}]` : `.${words(member)}`, 'get', member)
       return found === undefined ? target.get(member, fallback) : found
     }
+    // One entry decides a failed `every` or a successful `some`, and shortening the collection might drop it.
+    const quantifier = (decisive: boolean) => (test: EntryTest) => {
+      const found = target.findEntry((...args) => Boolean(test(...args)) === decisive)
+      if (found !== undefined) return Boolean(test(entry(found[0]), found[0], target))
+      access.isUsedWhole = true
+      return !decisive
+    }
+    const isTooWide = (): boolean =>
+      (isList(target) || isMap(target)) && valueWords(toJson(target)).length > VALUE_WIDTH_MAX
     return new Proxy(target, {
       get: (_, property) => {
         if (isRecord(target) && typeof property === 'string' && target.has(property))
@@ -126,6 +151,7 @@ class ReadTracker {
         if (property === 'get' && !isSet(target)) return entry
         if (property === 'has' && !isRecord(target) && target.size >= MEMBERSHIP_SIZE_MIN)
           return (member: unknown) => child(`.has(${words(member)})`, 'has', member)
+        if ((property === 'every' || property === 'some') && isTooWide()) return quantifier(property === 'some')
         access.isUsedWhole = true
         return Reflect.get(target, property, target)
       },

@@ -10,7 +10,7 @@ export interface ValueRead {
 
 /** Maximum number of values shown. Those that were set last are kept. */
 const VALUES_MAX = 8
-const VALUE_WIDTH_MAX = 80
+export const VALUE_WIDTH_MAX = 80
 /** Values share a sentence if it stays within this length. Otherwise each gets its own, and so its own line. */
 const SENTENCE_LENGTH_MAX = 88
 

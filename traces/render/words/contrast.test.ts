@@ -20,3 +20,8 @@ test.each([
   const context = { initial: { slot }, mentioned: new Set<string>(), isLoss: false }
   expect(differenceWords(changes, context, new WidthLimit(80))).toEqual([text])
 })
+
+test('a list marks each place where elements are left out', () => {
+  const list = Array.from({ length: 50 }, (_, i) => i)
+  expect(contrastedValueWords(list.with(30, 777), [list], new WidthLimit(24))).toBe('[0, 1, 2, 3, …, 777, …]')
+})

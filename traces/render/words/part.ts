@@ -152,6 +152,7 @@ export const depthPenalty = ({ entry }: NestedEntry): number => Math.max(SHALLOW
 
 export function partText(part: TextPart): string {
   if (part.kind === 'leaf') return part.text
+  if (part.open === '[') return `[${elementTexts(part).join(', ')}]`
   const shown = part.entries.filter(({ isShown }) => isShown)
   const isMarked =
     part.hasMore ||
@@ -159,6 +160,19 @@ export function partText(part: TextPart): string {
     (shown.length === 0 && part.entries.length > 0)
   const texts = shown.map((entry) => `${entry.label}${partText(entry.part)}`)
   return `${part.open}${[...texts, ...(isMarked ? ['…'] : [])].join(', ')}${part.close}`
+}
+
+/** Positions matter in a list, so each gap is marked where it is. */
+function elementTexts({ entries, hasMore }: Branch): string[] {
+  const texts = entries.map(({ isShown, part }) => (isShown ? partText(part) : null))
+  if (hasMore) texts.push(null)
+  return texts.filter((text, i) => text !== null || texts[i - 1] !== null).map((text) => text ?? '…')
+}
+
+/** Ranks the named fields, and the entries that contain them, above all others. Mutates `part`. */
+export function weighFields(part: TextPart, fields: ReadonlySet<string>): void {
+  for (const { entry, inside } of listEntries(part))
+    if (fields.has(entry.label.trimEnd())) for (const each of [entry, ...inside]) each.weight = WEIGHT.value
 }
 
 /** Gives the highest weight to the entries that `other` lacks, or has with another value. Mutates `part`. */

@@ -1,7 +1,15 @@
 /** Formats values and messages for display. */
 import type { Json } from '../../../kernel/index.js'
 import { escapeInvisible, widthOf } from '../text.js'
-import { listEntries, type NestedEntry, partOf, partText, type TextPart, weighDifferences } from './part.js'
+import {
+  listEntries,
+  type NestedEntry,
+  partOf,
+  partText,
+  type TextPart,
+  weighDifferences,
+  weighFields,
+} from './part.js'
 import { prune } from './prune.js'
 import { shapeOf } from './shape.js'
 import { WidthLimit } from './width-limit.js'
@@ -21,9 +29,18 @@ export function valueWords(value: Json | undefined, limit?: WidthLimit, absentTe
   return limit === undefined ? partText(part) : fittedText(part, limit)
 }
 
-/** Like `valueWords`, for a value that the reader compares with `others`. What differs from them is dropped last. */
-export function contrastedValueWords(value: Json, others: readonly Json[], limit: WidthLimit): string {
+/**
+ * Like `valueWords`, for a value that the reader compares with `others`. What differs from them is dropped last, and
+ * `readFields` just before that.
+ */
+export function contrastedValueWords(
+  value: Json,
+  others: readonly Json[],
+  limit: WidthLimit,
+  readFields?: ReadonlySet<string>,
+): string {
   const part = partOf(value, ABSENT_TEXT)
+  if (readFields !== undefined) weighFields(part, readFields)
   for (const other of others) weighDifferences(part, partOf(other, ABSENT_TEXT))
   return fittedText(part, limit)
 }
