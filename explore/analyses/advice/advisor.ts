@@ -39,6 +39,8 @@ export function advise(rechecker: Rechecker, property: AnyProperty, trace: Trace
   }
 }
 
+const NONE_VERIFIED = 'No remedy could be verified.'
+
 function tryRemedies(rechecker: Rechecker, property: AnyProperty, trace: Trace): RemedyAdvice | undefined {
   const { suite, config, scenario, budget } = rechecker
   // Remedies that the suite expects to fail come last, which usually saves their recheck.
@@ -54,7 +56,7 @@ function tryRemedies(rechecker: Rechecker, property: AnyProperty, trace: Trace):
   const isInconclusive = rejected.some(({ outcome }) => outcome === 'inconclusive')
   if (isInconclusive || rejected.some(({ outcome }) => outcome === 'invalid')) {
     const hints = isInconclusive && budget.hint !== undefined ? [budget.hint] : []
-    return { status: 'unknown', text: ['No remedy could be verified.', ...tried, ...hints].join(' '), rejected }
+    return { status: 'unknown', text: [NONE_VERIFIED, ...tried, ...hints].join(' '), rejected }
   }
 
   const expected = requiredOutcome(expectationIn(suite, property, scenario.config))
@@ -69,6 +71,9 @@ function tryRemedies(rechecker: Rechecker, property: AnyProperty, trace: Trace):
     return expected === 'refuted' && !isUnexpected && modelKind(suite.protocol).hasVariants
       ? { status: 'none', text: 'The suite declares no remedy for this configuration.', rejected }
       : undefined
-  const lead = `No known setting fixes this${why === undefined ? '' : `: ${why.replace(/\.$/, '')}`}.`
+  const isUntested = why === undefined && rejected.some(({ outcome }) => outcome === 'vacuous')
+  const lead = isUntested
+    ? NONE_VERIFIED
+    : `No known setting fixes this${why === undefined ? '' : `: ${why.replace(/\.$/, '')}`}.`
   return { status: 'none', text: [lead, ...tried].join(' '), rejected }
 }

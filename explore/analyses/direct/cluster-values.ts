@@ -2,7 +2,7 @@
 
 import { Map as ImmutableMap } from 'immutable'
 import { getOrInsert } from '../../../kernel/base/index.js'
-import { separateRepeats } from '../../../kernel/guards/index.js'
+import { defineInspection, separateRepeats } from '../../../kernel/guards/index.js'
 import { type AnyView, type NodeId, type State, type System, viewOf } from '../../../kernel/index.js'
 import { observerTable, type Transition } from '../../../kernel/internal.js'
 import type { ValueForm } from './direct-model.js'
@@ -70,6 +70,7 @@ export class ClusterValues {
     const ids = getOrInsert(idsBySystem, system, () => viewOf(system, stored).ids)
     const stateOf = (id: NodeId): unknown => this.node(this.#indexOf(id), form)
     const nodes = {}
+    defineInspection(nodes, () => ['', { ...nodes }])
     // As in searches, each read gives a new array, in which `a === b` means the same element.
     for (const [role, own] of Object.entries(ids))
       Object.defineProperty(nodes, role, { enumerable: true, get: () => separateRepeats(own.map(stateOf)) })

@@ -40,7 +40,9 @@ export function effortStep(outcome: TargetOutcome, context: CheckContext): NextS
   const isUnproved = unprovedPasses(outcome).length > 0 || Boolean(outcome.unfinishedLiveness?.length)
   if (target.caughtBy !== null || !isUnproved || runs > RUNS_DEFAULT) return undefined
   const command = commandForTarget('check', target, { config: target.config, faults: applicableFaults(target, faults) })
-  if (hasEndedQuickly) return { purpose: 'a full check', command: commandForFiles(target, context) ?? command }
+  const basis = context.isByExpectation ? ' --expected' : ''
+  if (hasEndedQuickly)
+    return { purpose: 'a full check', command: (commandForFiles(target, context) ?? command) + basis }
   return runs === RUNS_DEFAULT ? { purpose: 'ten times the effort', command: `${command} --thorough` } : undefined
 }
 
