@@ -1,5 +1,6 @@
 /** What other folders need of the kernel, but no model does. */
 
+export { isCopied, markCopied } from './base/copied.js'
 export { guardDate } from './guards/ambient.js'
 export { addedTimersOf, noteAddedTimers, noteFairness, timersUnknownTo } from './protocol/added-timers.js'
 export { findUnknownName } from './protocol/event-names.js'

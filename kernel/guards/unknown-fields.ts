@@ -1,7 +1,7 @@
 /** Decides whether an access to a missing field is a certain mistake, a likely one, or an idiom. */
 import { findTypo, suggestName } from '../base/nearest.js'
 import { makeWarning } from '../user-code/diagnostics.js'
-import { type Callee, captureStack, findUserCaller } from '../user-code/location.js'
+import { type Callee, captureStack, findUserCaller, locationSuffix } from '../user-code/location.js'
 import { guardState, inspectUnguarded } from '../user-code/scope.js'
 import { isRoutineName, NODES, type Shape, VIEW } from '../user-code/shapes.js'
 import { findCall, findKeyInCall, findKeyInFile, readSourceText } from '../user-code/source/file.js'
@@ -35,8 +35,12 @@ export function reportUnknownRead(field: string, known: readonly string[], hook:
     const mayBeImported = mayExist || source.packages.some((name) => name.startsWith('@'))
     const isDeclared = !readSourceText(location.file) || findKeyInFile(location.file, field) !== undefined
     const mayBeProbe = findTypo(field, known) ? hasFallback && mayBeImported : hasFallback || mayBeImported
-    const isSlip = slips !== undefined && !mayExist && isLiteral && !isProbe && !hasFallback
-    if (isSlip || (!isDeclared && !mayBeProbe)) scope.refuse(`it ${problem}`, location)
+    const isSlip = slips !== undefined && (!mayExist || slips.isInCopy) && isLiteral && !isProbe && !hasFallback
+    if (isSlip || (!isDeclared && !mayBeProbe)) {
+      // An exception violates only the lemma, whereas a refusal would end the check of the contract.
+      if (scope.isLemma && slips?.isInCopy) throw new TypeError(`it ${problem}${locationSuffix(location)}`)
+      scope.refuse(`it ${problem}`, location)
+    }
     if (!isDeclared || !hasFallback) diagnostics.warn(makeWarning('unknown-field', `${place} ${problem}`, location))
     scope.acceptedReads.add(read)
   })

@@ -47,7 +47,10 @@ export function readObserver(name: string, state: unknown): unknown {
   if (!isStopped(state)) return state
   const { scope } = guardState
   if (scope === undefined || scope.isLemma) throw new Error(`the observer ${name} has failed: ${state.$problem}`)
-  const reader = scope.property === undefined ? '' : `\nThe property '${scope.property}' needs this observer.`
+  const reader =
+    scope.property === undefined
+      ? ''
+      : `\nThe property '${scope.property}' needs this observer. Adapt the observer, or waive the property if it is a lemma.`
   scope.failure ??= new ModelError(state.$place, state.$problem + reader)
   throw scope.failure
 }

@@ -4,6 +4,8 @@ import type { Shape } from './shapes.js'
 
 export interface SlipListener {
   readonly sites: CallSites
+  /** Whether the model was copied from the catalogue. */
+  readonly isInCopy: boolean
   readonly builtInFields: ReadonlySet<string>
   readonly keys: {
     readonly isTracingHits: boolean

@@ -82,6 +82,12 @@ const LOSES_VOLATILE_STATE: readonly string[] = KINDS.flatMap(({ type, erasesSta
   erasesState || node?.effect.type === 'recover' ? type : [],
 )
 
+function readField(state: Readonly<Record<string, unknown>>, name: string): unknown {
+  const value = state[name]
+  if (value === undefined && !(name in state)) throw new TypeError(`the state has no field '${name}'`)
+  return value
+}
+
 function fieldRule(
   role: string,
   field: string | ((state: never) => unknown),
@@ -89,7 +95,7 @@ function fieldRule(
   demand: string,
   find: ChangeFinder,
 ): NodeStepRule<unknown> {
-  const select = (state: never): unknown => (typeof field === 'string' ? state[field] : field(state))
+  const select = (state: never): unknown => (typeof field === 'string' ? readField(state, field) : field(state))
   const findChange = (before: never, after: never) => find(select(before), select(after))
   const hasValue = (state: never): boolean => ![undefined, NaN].includes(select(state) as never)
   return {

@@ -2,6 +2,7 @@
 import { PairTable } from '../../../kernel/base/integers/index.js'
 import { declarationOf, type GuardScope, locationSuffix, runGuarded } from '../../../kernel/guards/index.js'
 import { isShipped, ModelError, predicateOf, type State, type System, unknownNameError } from '../../../kernel/index.js'
+import { isCopied } from '../../../kernel/internal.js'
 import { messageWithLine } from '../../../kernel/system/index.js'
 import { describeNonBoolean, ignoreRejection } from '../../../kernel/value/index.js'
 import {
@@ -139,7 +140,8 @@ export class NodeStepJudge extends StepJudge {
     const atEvent = mayHaveGuard ? ' at an event for which the property reads it' : ''
     const withValue = rule.field?.hasValue ? ' while its selector gave a value other than undefined or NaN' : ''
     this.untestedReason = `the state of no ${rule.role} ever changed${atEvent}${withValue}`
-    this.#checkField()
+    // A lemma of a copy throws instead, so that the contract is still checked.
+    if (!property.lemma || !isCopied(protocol.definition)) this.#checkField()
   }
 
   /** A missing field is `undefined` in every state, so it would pass. */

@@ -19,6 +19,7 @@ import { addShardFindings } from './shards.js'
 import { shrinkFindings } from './shrink.js'
 import { addStoredViolations, replayWitnesses, storeWitnesses } from './stored-witnesses.js'
 import { reportThrowingCatch } from './throwing-catch.js'
+import { examineUncaughtBug } from './uncaught-bug.js'
 import { listUnexercised } from './unexercised.js'
 
 export interface CheckPhases {
@@ -61,6 +62,7 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
       finishDirectRuns,
       addDirectDoubts,
       listUnexercised,
+      examineUncaughtBug,
       traceFailedAssertion,
       reportThrowingCatch,
       storeWitnesses,

@@ -84,3 +84,39 @@ test(
   },
   LONG.testMs,
 )
+
+test(
+  'an edit of the model does not excuse a property that has become too weak for its planted bug',
+  async () => {
+    const cwd = createProject(PAGE)
+    await quickly('init copy --from two-phase-commit', { cwd })
+    const [model, suite] = ['copy/models/two-phase-commit/model.ts', 'copy/two-phase-commit.check.ts']
+    replaceIn(join(cwd, model), 'state.decision ?? decision', 'state.decision || decision')
+    replaceIn(join(cwd, suite), "'abort').length === 0", "'abort').length >= 0")
+    const command = `check ${suite}/impatient-participant --expected --runs 100 --workers 1`
+    const { code, stdout } = await faultline(command, { cwd, ...LONG })
+    expect(flowed(stdout)).toContain('also misses this bug in the original model')
+    expect(code).toBe(2)
+  },
+  LONG.testMs,
+)
+
+test(
+  'lemmas of a copy that read a missing field are violated, directly or through an observer, and the contract is checked',
+  async () => {
+    const cwd = createProject(PAGE)
+    await quickly('init copy --from quorum-store', { cwd })
+    const [model, suite] = ['copy/models/quorum-store/model.ts', 'copy/quorum-store.check.ts']
+    // Another Record has the field `counter`, and both sides are undefined.
+    replaceIn(join(cwd, model), 'before.copies.every(', 'before.counter === after.counter || $&')
+    const lemmas = `
+      added.always('reads', ({ nodes }) => !(nodes.replica[0].counter < 0), { lemma: true }),
+      added.everyStep('grows', added.neverDecreases('replica', 'counter'), { lemma: true }),`
+    const source = readFileSync(join(cwd, suite), 'utf8').replace(/suite\(\s*[\w.]+,\s*\[/, `$&${lemmas}`)
+    writeFileSync(join(cwd, suite), `import * as added from 'faultline/properties'\n${source}`)
+    const { code, stdout, stderr } = await faultline(`exhaust ${suite} --workers 1`, { cwd, ...LONG })
+    expect(flowed(stdout), stderr).toMatch(/only lemmas are violated: 3 of them.* The contract passed. Proved/)
+    expect(code).toBe(1)
+  },
+  LONG.testMs,
+)

@@ -1,0 +1,37 @@
+/**
+ * An edited copy may stop catching a planted bug because the edit has made the bug harmless, or because its property has become
+ * too weak. Only in the second case does that property also miss the bug in the original model.
+ */
+import { isScript } from '../../../kernel/base/property-kinds/index.js'
+import { catchModelError } from '../../../kernel/index.js'
+import type { AnyProperty, Suite } from '../../../properties/index.js'
+import { exhaustiveProperties } from '../../../properties/internal.js'
+import { declaredSearch } from '../../exhaustive/declared.js'
+
+/** A rewritten property may notice the bug a few steps later, so it gets more states than the original needed. */
+const STATES = { perRecordedState: 4, min: 20_000 }
+
+/** False if the search cannot tell, as when the property was adapted to the copy and cannot read the original. */
+export function missesOriginalBug(
+  original: Suite,
+  variant: string,
+  property: AnyProperty,
+  shouldStop: () => boolean,
+): boolean {
+  const bug = original.variants.find(({ protocol }) => protocol.variant === variant)
+  const scope = bug?.exhaustive.find(({ found }) => found?.length !== undefined)
+  if (bug === undefined || scope === undefined || isScript(property)) return false
+  const suite = { ...original, properties: [property] }
+  const states = Math.max(STATES.min, STATES.perRecordedState * scope.found!.distinct)
+  const isMissed = (): boolean => {
+    if (exhaustiveProperties(suite, scope).length === 0) return false
+    const search = declaredSearch(suite, bug, scope, { until: property.name, limits: { states } })
+    try {
+      const { end, findings } = search.run(() => (shouldStop() ? 'stopped' : undefined))
+      return (end === 'complete' || end === 'states') && findings.every(({ length }) => length === undefined)
+    } finally {
+      search.release()
+    }
+  }
+  return catchModelError(isMissed) === true
+}
