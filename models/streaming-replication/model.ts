@@ -20,7 +20,7 @@ import { List, Map } from 'immutable'
 import { nodeAt } from '../shared/requests.js'
 import { sequence } from '../shared/sequence.js'
 import { withOneClientLess } from '../shared/simpler.js'
-import { configs, type Request } from './configs.js'
+import { addedConfigs, configs, type Request } from './configs.js'
 import { conflict, fields } from './fields.js'
 import { manager } from './manager.js'
 import { acknowledged, discarded } from './observers.js'
@@ -136,6 +136,7 @@ export const streamingReplication = protocol({
     session: clients.filter(isInSession).length,
   }),
   configs,
+  addedConfigs,
   fields,
   conflict,
   workload: ({ clients }) => {

@@ -79,6 +79,7 @@ export const streamingReplicationSuite = catalogueSuite(
       'power-loss': {},
       'remote-write': {},
       'other-standby': {},
+      'extra-standby': {},
       'quorum-one-write': {
         config: 'quorum',
         fields: { clients: [[write(1, 'server1')], [read('server2')]] },
@@ -105,10 +106,10 @@ export const streamingReplicationSuite = catalogueSuite(
       {
         variant: model.countsAnyStandby,
         caughtBy: noAcknowledgedWriteLost.name,
-        config: 'other-standby',
+        config: 'extra-standby',
         about: 'a commit accepts a confirmation from any standby, even one that is not in synchronous_standby_names',
         fix: 'count only the standbys that synchronous_standby_names selects',
-        exhaustive: { 'other-standby': {} },
+        exhaustive: { 'extra-standby': {} },
       },
       {
         variant: model.receivesWhileCounted,

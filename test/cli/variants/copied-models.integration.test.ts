@@ -3,6 +3,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { catalogue } from '../../../properties/index.js'
+import { bugsCaughtAnyway } from '../../../properties/kinds/expectation.js'
 import type { TargetOutput } from '../../../runner/check/result.js'
 import { readSnapshot, unpack } from '../../compatibility/calls.js'
 import { oneIn, splitCases } from '../../long-cases.js'
@@ -26,6 +27,10 @@ const FLAGSHIPS = NAMES.filter((name) =>
 )
 const isSmall = (name: string): boolean => name === 'two-phase-commit'
 const BRIEFLY = '--runs 5 --states 0 --no-database --json'
+
+test('no planted bug is caught without the bug too, for which a copy would be refused', () => {
+  expect(catalogue.flatMap(bugsCaughtAnyway).map(({ problem }) => problem)).toEqual([])
+})
 
 splitCases(catalogue, oneIn(12), (cases) => {
   test.each(cases.map(({ protocol }) => [protocol.name, Object.keys(protocol.definition.configs)[0]]))(
@@ -72,6 +77,9 @@ splitCases(FLAGSHIPS, isSmall, (cases) => {
   })
 })
 
+/** A copy moves to a smaller configuration only with a run that also fails in its own. Half of two servers needs no vote. */
+const SHORTER_ONLY_IN_SMALLER_CLUSTER = ['raft/half-is-enough']
+
 test.each(FLAGSHIPS)(
   'with equal budgets, the copy of %s has the same verdicts, and no longer counterexamples',
   { tags: ['long'] },
@@ -87,10 +95,11 @@ test.each(FLAGSHIPS)(
       }
       const [copy, original] = [await resultOf(`${name}.check.ts`), await resultOf(name)]
       expect(copy).toMatchObject(original.map(({ name, verdict, expected }) => ({ name, verdict, expected })))
+      if (SHORTER_ONLY_IN_SMALLER_CLUSTER.includes(name + selection)) continue
       for (const [i, { counterexample, name: property }] of original.entries())
-        expect(copy[i]!.counterexample?.length ?? 0, `${selection}: ${property}`).toBeLessThanOrEqual(
-          counterexample?.length ?? 0,
-        )
+        expect
+          .soft(copy[i]!.counterexample?.length ?? 0, `${selection}: ${property}`)
+          .toBeLessThanOrEqual(counterexample?.length ?? 0)
     }
   },
 )
