@@ -24,7 +24,9 @@ function seen(run: Run, index: number): string {
   const { system } = run
   const view = viewOf(system, run.states[index]!)
   const { nodes, observers, history, inFlight } = view
-  const timers = system.cluster.nodes.map((_, i) => system.locals.timersOf(run.states[index]![i]!))
+  const timers = system.cluster.nodes.map((_, i) =>
+    system.cluster.timers.labelsIn(system.locals.timersOf(run.states[index]![i]!)),
+  )
   const up = system.cluster.nodes.map(({ id }) => view.isUp(id))
   const sent = inFlight.map((envelope) => canonicalText(toJson(envelope) as Json)).sort()
   return canonicalText(toJson({ nodes, observers: { ...observers }, history, sent, timers, up }) as Json)
