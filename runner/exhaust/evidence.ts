@@ -33,6 +33,7 @@ export function searchEvidence(
     proofs: passes.filter((each) => isProvedBySearch(outcome, each)).length,
     contractProofs: passes.filter((each) => !each.lemma && isProvedBySearch(outcome, each)).length,
     hasBailed: !request.pastLemmas && report?.end === 'violation',
+    hasError: report?.error !== undefined,
     isSampled: false,
     work: 'exhaust',
     states: report?.end === 'complete' && Number.isSafeInteger(report.distinct) ? report.distinct : undefined,

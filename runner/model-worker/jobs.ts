@@ -15,10 +15,8 @@ import {
   shrunkTrace,
 } from '../../explore/index.js'
 import { PausedSearches, replayPath } from '../../explore/random/guided/index.js'
-import { missesOriginalBug } from '../../explore/verdicts/inherited/index.js'
 import { ModelError, System } from '../../kernel/index.js'
 import { unwrapActionError } from '../../kernel/machine-adapter/internal.js'
-import { originalOfCopy } from '../../properties/kinds/origin/index.js'
 import { describeModelError, systemOf, type Trace, unshrunkScenarioOf } from '../../traces/index.js'
 import { originForRun } from '../../traces/machine/index.js'
 import { isWatchedJob } from '../causes/reached-sites.js'
@@ -117,6 +115,8 @@ async function answer(
     return { ...proofs, idle: findIdleDeliveries(new System(protocol, options)) }
   }
   if (job.type === 'deadlines') return answerDeadlineJob(job, shouldStop)
+  if (job.type === 'uncaughtBug')
+    return (await import('../check/uncaught-bug-job.js')).answerUncaughtBug(job, shouldStop)
   if (job.type === 'change') return answerChange(job.target, shouldStop)
   if (job.type === 'direct') {
     const { protocol, properties, options } = await loadWireTarget(job.target)
@@ -126,10 +126,6 @@ async function answer(
   if (job.type === 'confirm') {
     const { protocol, properties, options } = await loadWireTarget(job.target)
     return confirmTrace(job.trace, properties[0]!, new Judge(new System(protocol, options)))
-  }
-  if (job.type === 'missesOriginalBug') {
-    const { suite, protocol, properties } = await loadWireTarget(job.target)
-    return missesOriginalBug(originalOfCopy(suite)!, protocol.variant!, properties[0]!, shouldStop)
   }
   if (job.type === 'advice') {
     const { suite, options } = await loadWireTarget(job.target)

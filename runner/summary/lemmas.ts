@@ -39,7 +39,8 @@ export const contractEvidence = (results: readonly TargetResult[]): PassEvidence
 /** Returns `undefined` if the check did not go on to the contract. A waiver might then hide a bug. */
 export function concludeLemmas(results: readonly TargetResult[], basis: Basis): OnlyLemmas | undefined {
   const configs = results.filter(({ target }) => target.caughtBy === null)
-  if (configs.some(({ evidence, error }) => evidence === undefined || evidence.hasBailed || error)) return undefined
+  if (configs.some(({ evidence, error }) => evidence === undefined || evidence.hasBailed || evidence.hasError || error))
+    return undefined
   const evidence = contractEvidence(configs)
   const proved = evidence.reduce((sum, { proofs }) => sum + proofs, 0)
   const passed = evidence.reduce((sum, { passes }) => sum + passes, 0) - proved

@@ -14,6 +14,8 @@ export interface PassEvidence {
   readonly contractProofs?: number
   /** Whether `--bail` left properties undecided. */
   readonly hasBailed?: boolean
+  /** Whether an error in the model ended a search after it had found a violation. */
+  readonly hasError?: boolean
   /** Whether random runs were made. Otherwise a pass without a proof rests on a search that hit a limit. */
   readonly isSampled: boolean
   /** Default: `check`. */

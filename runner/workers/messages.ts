@@ -109,8 +109,6 @@ export type Job =
   | { readonly type: 'rerun'; readonly target: WireTarget; readonly request: RerunRequest }
   /** Confirms a counterexample of a smaller configuration in the target, which has only the trace's property. */
   | { readonly type: 'confirm'; readonly target: WireTarget; readonly trace: Trace }
-  /** The target is an inherited planted bug of a copy, with only the property that should catch it. */
-  | { readonly type: 'missesOriginalBug'; readonly target: WireTarget }
   /** Searches small configurations of the target, up to `states` states. */
   | {
       readonly type: 'bounded'
@@ -161,7 +159,6 @@ export interface Answers {
    */
   rerun: RerunAnswer
   confirm: boolean
-  missesOriginalBug: boolean
   /** Null if the trace no longer violates its property. */
   shrink: Trace | null
 }

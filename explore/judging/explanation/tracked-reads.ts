@@ -1,6 +1,6 @@
 /** Finds the parts of a state that a predicate reads, by running it on proxies. */
 import { is, isList, isMap, isRecord, isSet } from 'immutable'
-import { Diagnostics, GuardScope, runGuarded } from '../../../kernel/guards/index.js'
+import { Diagnostics, defineInspection, GuardScope, runGuarded } from '../../../kernel/guards/index.js'
 import { type AnyView, toJson } from '../../../kernel/index.js'
 import { valueWords, WidthLimit } from '../../../traces/render/words/index.js'
 import { VALUE_WIDTH_MAX } from './value-sentences.js'
@@ -160,8 +160,10 @@ class ReadTracker {
 }
 
 function lazyObject(names: readonly string[], get: (name: string) => unknown): object {
+  const object = {}
+  defineInspection(object, () => ['', { ...object }])
   return Object.defineProperties(
-    {},
+    object,
     Object.fromEntries(names.map((name) => [name, { enumerable: true, get: () => get(name) }])),
   )
 }

@@ -1,21 +1,26 @@
-/** An inherited planted bug counts as harmless only if the property that passes could still have caught it. */
+/** An inherited planted bug counts as harmless only if it keeps the contract, and its property could still have caught it. */
+import { isSafety } from '../../../kernel/base/property-kinds/index.js'
+import { propertiesFor } from '../../../properties/index.js'
+import { expectationAt } from '../../loading/targets.js'
 import { isHarmlessBug } from '../../summary/index.js'
 import { awaitJob } from '../../workers/deadline.js'
 import type { CheckPhase } from '../check-state.js'
 
-const TOO_WEAK =
-  'the property also misses this bug in the original model, so it has become weaker; restore it, or remove the bug from variants'
-
 export const examineUncaughtBug: CheckPhase = {
   async run(state) {
     const { target, wire, ledger, inputs } = state
-    const property = target.caughtBy
-    if (property === null || !isHarmlessBug(state.outcome())) return
-    const job = inputs.pool.run({ type: 'missesOriginalBug', target: { ...wire, properties: [property] } })
+    const { caughtBy } = target
+    if (caughtBy === null || !isHarmlessBug(state.outcome())) return
+    const properties = propertiesFor(target.suite, target.config)
+      .filter((each) => each.name !== caughtBy && !each.lemma && isSafety(each))
+      .filter((each) => expectationAt(target, each).type === 'holds')
+      .map(({ name }) => name)
+    const { seed, depth } = state.plan
+    const job = inputs.pool.run({ type: 'uncaughtBug', target: { ...wire, properties }, caughtBy, seed, depth })
     const result = await awaitJob(inputs.pool, job, inputs.stop)
-    const reason = 'lost' in result ? result.lost : inputs.stop.reason()
-    if ('answer' in result && result.answer)
-      ledger.add({ type: 'unexercised', property, gap: { cause: 'vacuous', reason: TOO_WEAK } })
-    else if (reason !== undefined) ledger.add({ type: 'stop', property, by: 'limit', reason })
+    const stopped = 'lost' in result ? result.lost : inputs.stop.reason()
+    if ('answer' in result && result.answer !== null)
+      ledger.add({ type: 'unexercised', property: caughtBy, gap: { cause: 'vacuous', reason: result.answer } })
+    else if (stopped !== undefined) ledger.add({ type: 'stop', property: caughtBy, by: 'limit', reason: stopped })
   },
 }

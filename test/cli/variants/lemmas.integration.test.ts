@@ -2,6 +2,9 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { isSafety } from '../../../kernel/base/property-kinds/index.js'
+import { twoPhaseCommit } from '../../../models/two-phase-commit/index.js'
+import { propertiesOf } from '../../../properties/index.js'
 import { flowed } from '../../traces/flowed.js'
 import { createProject, vitest } from '../docs-project.js'
 import { faultline, LONG, quickly } from '../run.js'
@@ -93,10 +96,21 @@ test(
     const [model, suite] = ['copy/models/two-phase-commit/model.ts', 'copy/two-phase-commit.check.ts']
     replaceIn(join(cwd, model), 'state.decision ?? decision', 'state.decision || decision')
     replaceIn(join(cwd, suite), "'abort').length === 0", "'abort').length >= 0")
-    const command = `check ${suite}/impatient-participant --expected --runs 100 --workers 1`
-    const { code, stdout } = await faultline(command, { cwd, ...LONG })
-    expect(flowed(stdout)).toContain('also misses this bug in the original model')
-    expect(code).toBe(2)
+    const expectUnknown = async (reason: string) => {
+      const command = `check ${suite}/impatient-participant --expected --runs 100 --workers 1`
+      const { code, stdout } = await faultline(command, { cwd, ...LONG })
+      expect(flowed(stdout)).toContain(reason)
+      expect(code).toBe(2)
+    }
+    await expectUnknown('the bug still violates')
+
+    // Now the weakened property is all of the contract.
+    const others = propertiesOf(twoPhaseCommit).filter(({ name }) => !name.startsWith('no participant commits'))
+    const accepted = Object.fromEntries(
+      others.filter((each) => isSafety(each) && !each.lemma).map(({ name }) => [name, 'given up']),
+    )
+    replaceIn(join(cwd, suite), 'copiedFrom:', `acceptedAnomalies: ${JSON.stringify(accepted)}, $&`)
+    await expectUnknown('also misses this bug in the original model')
   },
   LONG.testMs,
 )

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { always, catalogue } from '../../../properties/index.js'
 import { splitCases } from '../../../test/long-cases.js'
-import { missesOriginalBug } from './weakened.js'
+import { missesOriginalBug } from './uncaught-bug.js'
 
 const neverStop = () => false
 const twoPhaseCommit = catalogue.find(({ protocol }) => protocol.name === 'two-phase-commit')!

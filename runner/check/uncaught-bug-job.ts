@@ -1,0 +1,49 @@
+/** The job that looks for evidence against calling an inherited planted bug harmless. */
+import { Sampler } from '../../explore/index.js'
+import { missesOriginalBug } from '../../explore/verdicts/inherited/index.js'
+import { originalOfCopy } from '../../properties/kinds/origin/index.js'
+import { findTitle } from '../../traces/index.js'
+import { loadWireTarget, type WireTarget } from '../loading/wire-target.js'
+
+interface UncaughtBugJob {
+  readonly type: 'uncaughtBug'
+  /** The planted bug, with the properties of the contract that hold without it. */
+  readonly target: WireTarget
+  readonly caughtBy: string
+  readonly seed: number
+  readonly depth: number
+}
+
+declare module '../workers/messages.js' {
+  interface CommandJobs {
+    uncaughtBug: UncaughtBugJob
+  }
+  interface Answers {
+    /** The reason for the verdict `unknown`, or null if the bug seems harmless. */
+    uncaughtBug: string | null
+  }
+}
+
+/** These runs are separate from those of the check, which may judge only the property that should catch the bug. */
+const RUNS = 1_000
+const BATCH_RUNS = 50
+
+export async function answerUncaughtBug(
+  { target, caughtBy, seed, depth }: UncaughtBugJob,
+  shouldStop: () => boolean,
+): Promise<string | null> {
+  const { suite, protocol, properties, options } = await loadWireTarget(target)
+  const sampler = new Sampler(protocol, properties, options)
+  const open = target.properties
+  for (let start = 0; start < RUNS && open.length > 0 && !shouldStop(); start += BATCH_RUNS) {
+    const { findings } = sampler.batch({ seed, start, count: BATCH_RUNS, depth, open, until: open }, shouldStop)
+    const harmed = findings.find(({ run }) => run !== undefined) ?? findings.find(({ stall }) => stall !== undefined)
+    if (harmed === undefined) continue
+    const harm = `${harmed.run === undefined ? 'stalls' : 'violates'} '${findTitle(suite.properties, harmed.property)}'`
+    return `the bug still ${harm}, so this property may be too weak; repair it, or change the bug's entry in variants`
+  }
+  const catcher = suite.properties.find(({ name }) => name === caughtBy)!
+  return missesOriginalBug(originalOfCopy(suite)!, protocol.variant!, catcher, shouldStop)
+    ? 'the property also misses this bug in the original model, so it may be too weak; if it is right, remove the bug from variants'
+    : null
+}
