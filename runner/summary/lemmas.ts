@@ -65,10 +65,12 @@ const quote = (text: string): string => (/['\\\n\r]/.test(text) ? JSON.stringify
 
 function waiverFor(configs: readonly TargetResult[], basis: Basis): LemmaWaiver | undefined {
   const { suite, name, reference } = configs[0]!.target
-  // A lemma that stalls would leave the next check undecided.
+  // A lemma that stalls, or is not reached, would leave the next check undecided.
   const broken = configs.flatMap((result) => [
     ...failuresOf(result, basis),
-    ...result.properties.filter(({ lemma, cause }) => lemma && cause === 'no-progress'),
+    ...result.properties.filter(
+      (each) => each.lemma && (each.cause === 'no-progress' || (isReachability(each) && each.cause === 'limit')),
+    ),
   ])
   const lemmas = suite.properties.map((each) => each.name).filter((lemma) => broken.some((each) => each.name === lemma))
   // The catalogue cannot be edited, and the suite of a machine has no options.

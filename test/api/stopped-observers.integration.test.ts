@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { check } from '../../api/check.js'
 import { exhaust } from '../../api/exhaust.js'
 import { type ViewOf, vocabulary } from '../../kernel/index.js'
-import { always, everyStep, finallyHolds, type Property, type Suite, suite } from '../../properties/index.js'
+import { always, everyStep, finallyHolds, type Property, type Suite, sometimes, suite } from '../../properties/index.js'
 
 const { role, next, complete, protocol, variant } = vocabulary<{ role: 'server'; operation: { f: 'add' } }>()
 const Server = Record({ total: 0, note: 'kept' as string | null })
@@ -44,6 +44,7 @@ const lemmas = [
   everyStep<View>('never narrower', (before, after) => before.observers.width <= after.observers.width, {
     lemma: true,
   }),
+  sometimes<View>('measured', ({ observers }) => observers.width > 0, { lemma: true }),
 ]
 const contract = [
   always<View>('at most 4', ({ observers }) => observers.highest <= 4),
