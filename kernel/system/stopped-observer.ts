@@ -16,7 +16,7 @@ import type { Cluster } from './cluster.js'
 const StoppedObserver = Record({ $place: '', $problem: '' })
 type StoppedObserver = ReturnType<typeof StoppedObserver>
 
-export const isStopped = (state: unknown): state is StoppedObserver => state instanceof StoppedObserver
+export const isStoppedObserver = (state: unknown): state is StoppedObserver => state instanceof StoppedObserver
 
 /** With real code, an unreadable state means that its mapping is wrong, and so is what the other properties read. */
 const mayStopObservers = (protocol: AnyProtocol): boolean =>
@@ -44,7 +44,7 @@ export function stopObserver({ protocol, nodes, guards }: Cluster, name: string,
 
 /** Returns the state for a view. A lemma that reads a stopped observer throws, and any other property gets its error. */
 export function readObserver(name: string, state: unknown): unknown {
-  if (!isStopped(state)) return state
+  if (!isStoppedObserver(state)) return state
   const { scope } = guardState
   if (scope === undefined || scope.isLemma) throw new Error(`the observer ${name} has failed: ${state.$problem}`)
   const reader =

@@ -41,7 +41,7 @@ export function describeStarter(app: string): void {
       const [before, after] = readme().split('```diff')
       const commands = (text: string) =>
         [...text.matchAll(/```sh\n([\s\S]*?)```/g)].flatMap(([, block]) => block!.trim().split('\n'))
-      expect(commands(before!)).toEqual(['npm install', 'npm test', 'npx faultline check model.ts'])
+      expect(commands(before!)).toEqual(['npm install', 'npm test', 'npx faultline check model.ts --expected'])
       for (const command of commands(before!).slice(1)) await succeeds(sh(app, command))
 
       const { from, to } = change()

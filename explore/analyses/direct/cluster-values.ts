@@ -2,9 +2,9 @@
 
 import { Map as ImmutableMap } from 'immutable'
 import { getOrInsert } from '../../../kernel/base/index.js'
-import { defineInspection, separateRepeats } from '../../../kernel/guards/index.js'
+import { separateRepeats } from '../../../kernel/guards/index.js'
 import { type AnyView, type NodeId, type State, type System, viewOf } from '../../../kernel/index.js'
-import { observerTable, type Transition } from '../../../kernel/internal.js'
+import { defineInspection, observerTable, type Transition } from '../../../kernel/internal.js'
 import type { ValueForm } from './direct-model.js'
 
 interface ReturnedValues {

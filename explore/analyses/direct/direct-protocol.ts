@@ -5,7 +5,13 @@
 import { getOrInsert } from '../../../kernel/base/index.js'
 import { classifyProperty } from '../../../kernel/base/property-kinds/index.js'
 import { isQuiescent, kindOf, operandOf, Run, type System, viewOf } from '../../../kernel/index.js'
-import { findLaterTick, isStopped, locateHandler, Transition, ticksUntilWork } from '../../../kernel/internal.js'
+import {
+  findLaterTick,
+  isStoppedObserver,
+  locateHandler,
+  Transition,
+  ticksUntilWork,
+} from '../../../kernel/internal.js'
 import {
   entryOf,
   type Handler,
@@ -109,7 +115,7 @@ export class DirectProtocol implements DirectModel {
     cluster.clock?.reader.show(0)
     const observers = this.#observers.map(({ init }, index) => {
       const stored = this.system.observers.valueOf(initial[at.observers]!, index)
-      return isStopped(stored) ? stored : init(cluster.config as never)
+      return isStoppedObserver(stored) ? stored : init(cluster.config as never)
     })
     return cluster.nodes.reduce((values, { definition, context }, node) => {
       const result: unknown = definition.init(context as never)
@@ -186,7 +192,7 @@ export class DirectProtocol implements DirectModel {
       const call = (form: ValueForm): unknown =>
         observe(before.observer(index, form) as never, observationIn(form) as never)
       const stored = observers.valueOf(after.stored[at.observers]!, index)
-      if (isStopped(stored)) return stored
+      if (isStoppedObserver(stored)) return stored
       const diverge = (): DivergentCall =>
         this.#divergence(`observers.${observers.names[index]}`, (form) => isSame(call(form), stored))
       try {

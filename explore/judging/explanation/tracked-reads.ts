@@ -1,7 +1,8 @@
 /** Finds the parts of a state that a predicate reads, by running it on proxies. */
 import { is, isList, isMap, isRecord, isSet } from 'immutable'
-import { Diagnostics, defineInspection, GuardScope, runGuarded } from '../../../kernel/guards/index.js'
+import { Diagnostics, GuardScope, runGuarded } from '../../../kernel/guards/index.js'
 import { type AnyView, toJson } from '../../../kernel/index.js'
+import { defineInspection } from '../../../kernel/internal.js'
 import { valueWords, WidthLimit } from '../../../traces/render/words/index.js'
 import { VALUE_WIDTH_MAX } from './value-sentences.js'
 

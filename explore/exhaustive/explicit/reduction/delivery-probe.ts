@@ -3,7 +3,7 @@
 import { is } from 'immutable'
 import type { GuardScope } from '../../../../kernel/guards/index.js'
 import { catchModelError, ModelError, protocolName, type System, Transition } from '../../../../kernel/index.js'
-import { isStopped } from '../../../../kernel/internal.js'
+import { isStoppedObserver } from '../../../../kernel/internal.js'
 import { callOnce, type Handler } from '../../../../kernel/system/index.js'
 
 const NO_EFFECTS: readonly never[] = Object.freeze([])
@@ -40,7 +40,7 @@ export class DeliveryProbe {
     const { id, role } = cluster.nodes[locals.nodeOf(local)]!
     const state = locals.stateOf(local)
     const before = this.system.observers.valueOf(observers, index)
-    if (isStopped(before)) return []
+    if (isStoppedObserver(before)) return []
     const noticed: number[] = []
     for (const envelope of envelopes) {
       let isMessageRead = false
