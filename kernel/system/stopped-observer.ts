@@ -7,7 +7,7 @@ import { ModelError } from '../base/errors.js'
 import { isShipped } from '../base/shipped.js'
 import { locateHandler } from '../protocol/handler-location.js'
 import type { AnyProtocol } from '../protocol/protocol.js'
-import { hasLemmas, isDerived } from '../protocol/provenance.js'
+import { hasLemmas } from '../protocol/provenance.js'
 import { makeWarning } from '../user-code/diagnostics.js'
 import { guardState } from '../user-code/scope.js'
 import type { Cluster } from './cluster.js'
@@ -20,7 +20,7 @@ export const isStoppedObserver = (state: unknown): state is StoppedObserver => s
 
 /** With real code, an unreadable state means that its mapping is wrong, and so is what the other properties read. */
 const mayStopObservers = (protocol: AnyProtocol): boolean =>
-  !isShipped(protocol) && protocol.definition.runtime === undefined && (isDerived(protocol) || hasLemmas(protocol))
+  !isShipped(protocol) && protocol.definition.runtime === undefined && hasLemmas(protocol)
 
 /** A guard's refusal has no cause. Any other exception may be an assertion, which must count even if nothing reads it. */
 const isUnreadableState = (error: ModelError): boolean => !('cause' in error) || error.cause instanceof TypeError
