@@ -4,7 +4,18 @@ import { describe, expect, test } from 'vitest'
 import { check } from '../../api/check.js'
 import { exhaust } from '../../api/exhaust.js'
 import { type ViewOf, vocabulary } from '../../kernel/index.js'
-import { always, everyStep, finallyHolds, type Property, type Suite, sometimes, suite } from '../../properties/index.js'
+import {
+  always,
+  eventually,
+  eventuallyAlways,
+  everyStep,
+  finallyHolds,
+  leadsTo,
+  type Property,
+  type Suite,
+  sometimes,
+  suite,
+} from '../../properties/index.js'
 
 const { role, next, complete, protocol, variant } = vocabulary<{ role: 'server'; operation: { f: 'add' } }>()
 const Server = Record({ total: 0, note: 'kept' as string | null })
@@ -38,13 +49,23 @@ const withoutNote = (amount: number, base = counter) =>
   })
 
 const isNarrow = ({ observers }: View): boolean => observers.width < 9
+const isMeasured = ({ observers }: View): boolean => observers.width > 0
 const lemmas = [
   always<View>('always narrow', isNarrow, { lemma: true }),
   finallyHolds<View>('finally narrow', isNarrow, { lemma: true }),
   everyStep<View>('never narrower', (before, after) => before.observers.width <= after.observers.width, {
     lemma: true,
   }),
-  sometimes<View>('measured', ({ observers }) => observers.width > 0, { lemma: true }),
+  sometimes<View>('measured', isMeasured, { lemma: true }),
+  eventually<View>('eventually measured', isMeasured, { lemma: true }),
+  eventuallyAlways<View>('stays measured', isMeasured, { lemma: true }),
+  leadsTo<View>('empty, then measured', ({ nodes }) => nodes.server[0]!.total === 0, isMeasured, { lemma: true }),
+  leadsTo<View>(
+    'measured, then noted',
+    isMeasured,
+    ({ nodes }) => nodes.server[0]!.total === 3 && nodes.server[0]!.note !== null,
+    { lemma: true },
+  ),
 ]
 const contract = [
   always<View>('at most 4', ({ observers }) => observers.highest <= 4),
@@ -64,6 +85,16 @@ describe.each([
       waivers: [{ lemmas: Object.keys(waived) }],
     })
     expect(JSON.stringify(result)).toContain('the observer width has failed')
+  })
+
+  test('passes the original, whose observer works', async () => {
+    const result = await run(suite(counter, properties))
+    expect(result.verdict).toBe('valid')
+  })
+
+  test('is an error if a liveness property of the contract reads the observer', async () => {
+    const given = suite(withoutNote(1), [...properties, eventually<View>('live', isMeasured)], { waived })
+    await expect(run(given)).rejects.toThrow("'live' needs this observer")
   })
 
   test('passes with the waiver, and says that the observer stopped', async () => {

@@ -29,8 +29,8 @@ export function fairMachine(judge: MachineJudge): FairModel {
       return unknown && `expected fairness of actions (${fairness.weak!.join(', ')}), got ${unknown}`
     },
     stepsUnder: () => steps,
-    predicate: (name, holds) => {
-      const property = { name, holds }
+    predicate: (liveness, role) => {
+      const property = { name: liveness.name, holds: liveness[role]! }
       return (state) => judge.answer(property, state)
     },
   }

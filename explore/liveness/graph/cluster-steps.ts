@@ -1,7 +1,6 @@
 /** Labelled transitions of a cluster, including those that are disabled only by an exhausted budget. */
 
 import { type BudgetName, EVENT, RECOVERIES } from '../../../kernel/base/events/index.js'
-import { getOrInsert } from '../../../kernel/base/index.js'
 import {
   type AnyView,
   eventOf,
@@ -12,17 +11,15 @@ import {
   timeoutEvent,
   viewOf,
 } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
 import type { ForEachScope, RelativeView } from '../../../properties/internal.js'
 import type { Judge } from '../../judging/judge.js'
 import type { ClusterSpace } from '../../state-space/cluster-space.js'
 import type { FairnessLabel } from './fairness.js'
 import { type HorizonLabels, timedEvents } from './horizon.js'
 import { fairnessFlaw, fairnessOf } from './labels.js'
+import { asInvariant, livenessPredicate } from './predicates.js'
 import { StateEquivalence } from './state-equivalence.js'
 import type { FairModel, Steps, StepVisitor } from './steps.js'
-
-type StatePredicate = (view: AnyView) => boolean
 
 /** The budget that each kind of recovery event spends. */
 const SPENT_BY: ReadonlyMap<number, BudgetName> = new Map(RECOVERIES.map((name) => [EVENT[name], name]))
@@ -124,13 +121,10 @@ export function fairCluster(space: ClusterSpace, judge: Judge): FairModel {
     fairnessOf: (property) => fairnessOf(property, system.cluster),
     fairnessFlaw: (fairness) => fairnessFlaw(fairness, system),
     stepsUnder: (view) => new ClusterSteps(space, new StateEquivalence(system, view as RelativeView<AnyView>)),
-    predicate: (name, holds) => {
-      const property = asInvariant(name, holds as StatePredicate)
-      return (state) => judge.answer(property, state)
-    },
+    predicate: (property, role) => livenessPredicate(judge, property, role),
     ...(system.cluster.clock !== null && {
-      readsTime: (name, holds, state) =>
-        judge.memosOf(asInvariant(name, holds as StatePredicate)).some((memo) => memo.reads(state, system.at.time)),
+      readsTime: (property, state) =>
+        judge.memosOf(asInvariant(property, property.holds)).some((memo) => memo.reads(state, system.at.time)),
     }),
   }
 }
@@ -139,11 +133,3 @@ export const forEachScopeOf = (system: System): ForEachScope => ({
   config: system.cluster.config,
   ids: viewOf(system, system.initial).ids,
 })
-
-const invariants = new WeakMap<StatePredicate, Map<string, AnyProperty>>()
-
-/** A predicate of a liveness property, in the form by which a judge memoises it. */
-export function asInvariant(name: string, holds: StatePredicate): AnyProperty {
-  const byName = getOrInsert(invariants, holds, () => new Map<string, AnyProperty>())
-  return getOrInsert(byName, name, (): AnyProperty => ({ kind: 'always', name, holds }))
-}

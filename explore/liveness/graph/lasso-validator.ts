@@ -22,8 +22,8 @@ export class LassoValidator<View = never> {
     readonly property: LivenessProperty<View>,
     readonly steps: Steps,
   ) {
-    const testOf = (holds: LivenessProperty<View>['holds']): StateTest => {
-      const predicate = model.predicate(property.name, holds)
+    const testOf = (role: 'holds' | 'from'): StateTest => {
+      const predicate = model.predicate(property as LivenessProperty<never>, role)
       return (state) => {
         const answer = predicate(state)
         if (typeof answer === 'boolean') return answer
@@ -31,8 +31,8 @@ export class LassoValidator<View = never> {
       }
     }
     this.fairness = model.fairnessOf(property)
-    this.isGoal = testOf(property.holds)
-    this.#isTrigger = property.from === null ? undefined : testOf(property.from)
+    this.isGoal = testOf('holds')
+    this.#isTrigger = property.from === null ? undefined : testOf('from')
   }
 
   readonly strengthAt = (label: number): number => {
@@ -70,12 +70,12 @@ export class LassoValidator<View = never> {
 
   /** The labels of each state, if the cycle lies at the horizon, and would be the same while fair ticks go on. */
   #timelessCycle({ states, start, labelAt }: LassoPath): HorizonLabels[] | undefined {
-    const { name, holds } = this.property as LivenessProperty<never>
+    const property = this.property as LivenessProperty<never>
     const cycle: HorizonLabels[] = []
     for (let position = start; position < states.length; position++) {
       const labels = this.steps.atHorizon?.(states[position]!)
       if (labels === undefined || this.strengthAt(labels.tick) === STRENGTH.none) return undefined
-      if (this.model.readsTime!(name, holds, states[position]!)) return undefined
+      if (this.model.readsTime!(property, states[position]!)) return undefined
       if (position < states.length - 1 && labels.timed.includes(labelAt(position))) return undefined
       cycle.push(labels)
     }

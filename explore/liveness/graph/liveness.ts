@@ -142,26 +142,27 @@ export class LivenessChecker {
 
   /** Evaluates the property at each vertex. Throws `ModelError` if it depends on something that its view omits. */
   #obligation(property: Property, graph: StateGraph): Obligation {
-    const isFulfilled = this.#evaluate(property, property.holds, graph)
+    const isFulfilled = this.#evaluate(property, 'holds', graph)
     const timed = this.#timedVertices(property, graph)
     const goal = { isFulfilled, readsTime: (vertex: number) => timed.has(vertex) }
-    return property.from === null ? goal : { ...goal, begins: this.#evaluate(property, property.from, graph) }
+    return property.from === null ? goal : { ...goal, begins: this.#evaluate(property, 'from', graph) }
   }
 
   /** The vertices at the horizon in which the goal reads the time. */
-  #timedVertices({ name, holds }: Property, graph: StateGraph): Set<number> {
+  #timedVertices(property: Property, graph: StateGraph): Set<number> {
     const [timed, state] = [new Set<number>(), [] as number[]]
     for (let index = 0; graph.horizon.size > 0 && index < graph.set.size; index++) {
       if (!graph.horizon.has(graph.vertexAt(index))) continue
       graph.set.load(index, state)
-      if (this.model.readsTime!(name, holds, state)) timed.add(graph.vertexAt(index))
+      if (this.model.readsTime!(property, state)) timed.add(graph.vertexAt(index))
     }
     return timed
   }
 
-  #evaluate({ name, view }: Property, holds: Property['holds'], graph: StateGraph) {
+  #evaluate(property: Property, role: 'holds' | 'from', graph: StateGraph) {
+    const { name, view } = property
     const { set } = graph
-    const predicate = this.model.predicate(name, holds)
+    const predicate = this.model.predicate(property, role)
     const answers = new Int8Array(graph.graph!.size).fill(-1)
     const state: number[] = []
     const answer = (index: number): number => {

@@ -34,8 +34,8 @@ export interface FairModel {
   /** Validates a fairness assumption. Returns the problem, if any. */
   fairnessFlaw(fairness: Fairness): string | undefined
   stepsUnder(view: LivenessProperty<never>['view']): Steps
-  /** Returns an evaluator for a predicate. A string result describes an exception or a non-boolean value. */
-  predicate(name: string, holds: LivenessProperty<never>['holds']): (state: readonly number[]) => boolean | string
-  /** Whether a predicate reads the time in this state. Absent in a model without a clock. */
-  readsTime?(name: string, holds: LivenessProperty<never>['holds'], state: readonly number[]): boolean
+  /** Returns an evaluator for the goal or the trigger. A string result describes an exception or a non-boolean value. */
+  predicate(property: LivenessProperty<never>, role: 'holds' | 'from'): (state: readonly number[]) => boolean | string
+  /** Whether the goal reads the time in this state. Absent in a model without a clock. */
+  readsTime?(property: LivenessProperty<never>, state: readonly number[]): boolean
 }
