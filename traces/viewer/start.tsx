@@ -16,10 +16,11 @@ void startPage<Report>(document, (report, root) => {
   const view = traceViewOf(report)
   keepTheme(view, document)
   listenToKeys(view, document)
+  // The playground marks the code of the selected step in its editor, so that step must be in view from the start.
+  const { faultlineOnStep } = globalThis as { readonly faultlineOnStep?: (step: number | undefined) => void }
+  if (faultlineOnStep !== undefined) view.hasNavigated.value = true
   root.replaceChildren()
   render(<App view={view} />, root)
-  // The playground marks the code of the step in its editor.
-  const { faultlineOnStep } = globalThis as { readonly faultlineOnStep?: (step: number | undefined) => void }
   if (faultlineOnStep !== undefined) effect(() => faultlineOnStep(foundStep(view)))
   syncWithUrl(view, window, attachModel(view))
 })

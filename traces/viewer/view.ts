@@ -32,7 +32,7 @@ export interface TraceView {
   readonly choices: Choices
   /** The selected step; 0 is the initial state. */
   readonly step: Signal<number>
-  /** Whether the reader, or a link, has asked for a step. Until then, the last one is selected. */
+  /** Whether the reader, a link or the playground has asked for a step. Until then, the last one is selected. */
   readonly hasNavigated: Signal<boolean>
   /** The base of state diffs: a pinned step, or the previous one. */
   readonly base: Signal<number | 'previous'>
