@@ -180,6 +180,8 @@ export function describeSpark(top: string, project: string): void {
     })
 
     test('the worker answers the jobs of the page', { tags: ['long'] }, async () => {
+      // The third job reads a file of an earlier test, which a filter may have skipped.
+      if (!existsSync(join(cwd, 'faultline-traces/key-x.jsonl'))) await sh(documented('spark history events'))
       expect(await sh(documented('worker'))).toMatchObject({ code: 0, stderr: '' })
       const answers = readFileSync(join(cwd, 'results.jsonl'), 'utf8')
         .trim()

@@ -99,12 +99,12 @@ describe('the diagram', () => {
 
 describe('the history', () => {
   const cases = [
-    ['crdt-state', 'lww-register-roaming', 'monotonic-reads', 1],
-    ['kafka-replication', 'retries', 'at most once', 0],
+    ['crdt-state', 'lww-register-roaming', 'monotonic-reads', 0],
+    ['kafka-replication', 'retries', 'at most once', 2],
   ] as const
   test.each(cases)(
     'of %s in %s hatches the operations that violate %s, and frames those that they contradict',
-    async (name, config, property, rings) => {
+    async (name, config, property, links) => {
       const cwd = folder()
       const check = ['check', name, '--config', config, '--property', property, '--runs', '200']
       const { stdout } = await quickly([...check, '--no-database', '--out', '.', '--json'], { cwd })
@@ -113,8 +113,9 @@ describe('the history', () => {
       const { page } = await opened(`${cwd}/page.html`, { hash: '#tab=history' })
       expect(await page.locator('.history-bar.stuck').count()).toBe(1)
       expect(await page.locator('.history-bar.marked').count()).toBeGreaterThan(0)
-      expect(await page.locator('.ring').count()).toBe(rings)
-      expect(await page.locator('.involved .stuck .step-link').count()).toBe(rings === 0 ? 2 : 0)
+      // A cycle is drawn only if sentences explain its edges.
+      expect(await page.locator('.ring').count()).toBe(0)
+      expect(await page.locator('.involved .stuck .step-link').count()).toBe(links)
     },
   )
 })

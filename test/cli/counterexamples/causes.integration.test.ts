@@ -130,9 +130,9 @@ describe('explain', () => {
 
   test('suggests no change that only moves the violation to another schedule', { tags: ['long'] }, async () => {
     const cwd = folder()
-    const { stdout } = await quickly('check quorum-store --property monotonic-reads --no-database', { cwd })
-    const command = /^lines to look at: (?:npx )?faultline (.*)/m.exec(stdout)![1]!
-    const { suspects } = JSON.parse((await quickly(`${command} --json`, { cwd })).stdout) as ExplainOutput
+    const { stdout } = await quickly('check quorum-store --property monotonic-reads --no-database --json', { cwd })
+    const { trace } = JSON.parse(stdout).targets[0].counterexample
+    const { suspects } = JSON.parse((await quickly(['explain', trace, '--json'], { cwd })).stdout) as ExplainOutput
     expect(suspects[0]!.change).toMatchObject({ expression: "config.reads === 'write-back'", replacement: 'true' })
     expect(suspects.filter(({ change, source }) => change && /isNewer|counter/.test(source))).toEqual([])
   })
