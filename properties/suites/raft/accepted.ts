@@ -29,6 +29,10 @@ export const acceptedSurvivors = [
     because: 'the operation has already been answered, and a second response is ignored',
   },
   {
+    mutants: ['server.timeout.election: drop cancelTimer election'],
+    because: 'only a sole server wins within this handler, and the timer that it cancels has just fired',
+  },
+  {
     // The same mutant of a read is harmless too, but loses a witness in `late-response`, where the retry costs a timeout.
     mutants: ['clerk.invoke.write: drop send request'],
     because: 'the retry timer sends the request',

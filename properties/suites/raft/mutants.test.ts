@@ -50,6 +50,12 @@ test.each<[string, string, string, Changes]>([
         model.appended(state, reply, { ...context, rules: { ...context.rules, majority: () => 1 } }),
     }),
   ],
+  [
+    'a sole server ignores writes',
+    'sole-server',
+    'a sole server leads, commits and responds',
+    { server: { invoke: { write: (state) => next(state) } } },
+  ],
   ['one vote is a majority', 'duel', 'election safety', { rules: { majority: () => 1 } }],
   ['ReadIndex reads the uncommitted tail', 'read-during-write', COMMITTED, readsTail],
   ['a logged read sees the uncommitted tail', 'logged-read', COMMITTED, readsTail],

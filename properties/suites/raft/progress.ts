@@ -182,6 +182,13 @@ export const progressProperties = [
       (config.access === 'clerk' && config.reads === 'log' ? canElect(config) : canReplicate(config)),
     ['heartbeat', 'retry'],
   ),
+  // A sole server commits and responds within one step, so the last two properties would be vacuous on their own.
+  ends(
+    'a sole server leads, commits and responds',
+    (view) => findNoLeader(view) ?? findLaggingServer(view) ?? findUnanswered(view),
+    ({ servers, timeouts, faults }) => servers === 1 && timeouts > 0 && !mayStayCutOff(faults),
+    ['election', 'heartbeat', 'retry'],
+  ),
   lemma(
     ends(
       'a committed command is answered without a retry',
