@@ -24,8 +24,22 @@ function widerThan({ protocol }: Suite, name: string): Config[] {
   return all.filter((wider) => !(catchModelError(() => buildCluster(protocol, { config: wider })) instanceof Error))
 }
 
-const lostIn = (suite: Suite, name: string, wider: Config) =>
-  propertiesFor(suite, name).filter((each) => each.kind !== 'sometimes' && !propertiesFor(suite, wider).includes(each))
+/** A property that combines others is not lost where all of those apply. */
+const PARTS: Record<string, readonly string[]> = {
+  'a sole server leads, commits and responds': [
+    'a cluster without a leader elects one',
+    "a stable leader's entries commit and reach every server",
+    'every client gets the response that is due',
+  ],
+}
+
+function lostIn(suite: Suite, name: string, wider: Config) {
+  const kept = propertiesFor(suite, wider)
+  const hasAllParts = (whole: string) => PARTS[whole]?.every((part) => kept.some((each) => each.name === part))
+  return propertiesFor(suite, name).filter(
+    (each) => each.kind !== 'sometimes' && !kept.includes(each) && !hasAllParts(each.name),
+  )
+}
 
 /** Raft's liveness properties that are false under a fault, which finite runs cannot show. */
 const NOT_PROMISED: Record<string, readonly string[]> = {
