@@ -94,7 +94,7 @@ export function unsupportedProperties(
 }
 
 export const propertiesLeftToCheck = (properties: readonly AnyProperty[]): Unexercised[] =>
-  entryFor(properties, 'warning', 'too costly to search here; use `check`, or select one with --property')
+  entryFor(properties, 'warning', 'left out of this search by default; use `check`, or select one with --property')
 
 export const scriptsOutOfScope = (scripts: readonly AnyProperty[]): Unexercised[] =>
   entryFor(

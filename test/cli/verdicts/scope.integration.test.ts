@@ -64,7 +64,7 @@ test.each(['--reductions all', '--search symbolic'])(
     const { code, stdout } = await quickly(`exhaust raft --config ${config} --workers 1 ${flags}`)
     expect(code).toBe(0)
     expect(oneLine(stdout)).toMatch(
-      /'a cluster without a leader elects one'[^:]* not checked: too costly to search here/,
+      /'a cluster without a leader elects one'[^:]* not checked: left out of this search by default/,
     )
   },
 )
