@@ -27,9 +27,9 @@ export const MUTATE_OPTIONS = {
   }),
   ...inGroup('Limits', {
     ...LIMIT_OPTIONS,
-    /** CPU time for one check of one mutant. Default: 30 s plus ten times the original's. */
+    /** CPU time for one check of one mutant. Default: 120 s plus ten times the original's. */
     mutantTimeLimit: option(duration, 'CPU time for one check of one mutant', {
-      defaultText: "30s plus ten times the original's",
+      defaultText: "120s plus ten times the original's",
     }),
   }),
   ...PAGE_OPTION,

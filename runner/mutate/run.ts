@@ -44,8 +44,11 @@ type Findings = Pick<
 const BUDGET = { original: 20, survivors: 240, neighbours: 10 }
 /** The properties that no mutant has violated get one further trial per mutant, and at least this many in all. */
 const RETRIALS_MIN = 32
-/** The base covers the probes of a mutant that makes no progress, which take seconds however quick the original is. */
-const TIME_LIMIT = { baseMs: 30_000, factor: 10 }
+/**
+ * The base covers the probes of a mutant that makes no progress, however quick the original is. On Raft they take almost
+ * 20 s, and a slow or busy processor multiplies that.
+ */
+const TIME_LIMIT = { baseMs: 120_000, factor: 10 }
 const STATUSES: readonly MutantStatus[] = [
   'violation',
   'witness-lost',

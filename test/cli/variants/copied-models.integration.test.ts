@@ -82,7 +82,7 @@ const SHORTER_ONLY_IN_SMALLER_CLUSTER = ['raft/half-is-enough']
 
 test.each(FLAGSHIPS)(
   'with equal budgets, the copy of %s has the same verdicts, and no longer counterexamples',
-  { tags: ['long'] },
+  { tags: ['long'], timeout: LONG.testMs },
   async (name) => {
     const cwd = await copyOf(name)
     const bugs = catalogue[NAMES.indexOf(name)]!.variants.map(({ protocol }) => `/${protocol.variant}`)

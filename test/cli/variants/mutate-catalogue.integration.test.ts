@@ -22,7 +22,8 @@ const LARGE = [
   'crdt-delta',
   'orchestrated-saga',
 ]
-const HANG_MS = 3_000_000
+/** Raft alone takes about 45 minutes of CPU time. */
+const HANG_MS = 6_000_000
 
 async function expectStrictPass(name: string): Promise<MutateOutput> {
   const { code, stdout, stderr } = await faultline(['mutate', name, '--strict', '--json'], { hangMs: HANG_MS })
