@@ -12,6 +12,8 @@ import { describeSuite, expected, type SuiteTraits, sample } from './sampling.js
 
 /** Some random configurations have more states than fit into memory. */
 const RANDOM_STATES_MAX = 1_000_000
+/** Those of Multi-Paxos take several minutes. */
+const RANDOM_CONFIGS_MS = 3_600_000
 
 /** Returns whether every property was decided. If the state limit ends the search, only those with a witness are compared. */
 function expectAsDeclared(suite: Suite, config: object, limits: { states?: number } = {}): boolean {
@@ -48,7 +50,7 @@ export function describeDecided(suite: Suite, traits?: SuiteTraits): void {
         expect([...found.keys()].sort()).toEqual(expected(suite, config).refuted.sort())
       })
 
-    it('so are random configurations', { tags: ['long'] }, () => {
+    it('so are random configurations', { tags: ['long'], timeout: RANDOM_CONFIGS_MS }, () => {
       const drawn = fc.sample(configurations(protocol, Object.fromEntries(small)), { seed: 1, numRuns: 200 })
       const distinct = [...new Map(drawn.map((each) => [JSON.stringify(each), each])).values()]
       const decided = distinct.filter((config) => expectAsDeclared(suite, config, { states: RANDOM_STATES_MAX }))
