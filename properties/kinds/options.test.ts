@@ -5,7 +5,7 @@ import { suite } from './suite.js'
 
 test('a planted bug without a model is refused with its position', () => {
   const base = toy({})
-  const declared = (...variants) => suite(base, [always('a', () => true)], { variants })
+  const declared = (...variants: unknown[]) => suite(base, [always('a', () => true)], { variants } as never)
   const bug = { variant: toyWords.variant(base, 'forgetful', { node: { durable: [] } }), caughtBy: 'a' }
   expect(declared(bug).variants).toHaveLength(1)
   for (const missing of [{ variant: undefined, caughtBy: 'a' }, { caughtBy: 'a' }, undefined])

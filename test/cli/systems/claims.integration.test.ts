@@ -67,7 +67,7 @@ test('every claim is as expected, and each printed command reproduces its result
   }
 })
 
-test('the list and the page do not depend on the number of workers', { tags: ['long'] }, async () => {
+test('the list and the page do not depend on the number of workers', { tags: ['long'], timeout: ALL_MS }, async () => {
   const written = async (workers: number) => {
     const cwd = folder()
     const { code, stdout } = await faultline(`claims --html tour.html --workers ${workers}`, { cwd, hangMs: ALL_MS })
