@@ -12,7 +12,7 @@ import { describeSuite, expected, type SuiteTraits, sample } from './sampling.js
 
 /** Some random configurations have more states than fit into memory. */
 const RANDOM_STATES_MAX = 1_000_000
-/** Those of Multi-Paxos take several minutes. */
+/** Searching the random configurations of a large model, such as Multi-Paxos, can exceed the default timeout. */
 const RANDOM_CONFIGS_MS = 3_600_000
 
 /** Returns whether every property was decided. If the state limit ends the search, only those with a witness are compared. */

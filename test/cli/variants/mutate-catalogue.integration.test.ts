@@ -22,7 +22,7 @@ const LARGE = [
   'crdt-delta',
   'orchestrated-saga',
 ]
-/** Raft alone takes about 45 minutes of CPU time. */
+/** Mutating Raft takes most of an hour of CPU time, and other tests may share the processor. */
 const HANG_MS = 6_000_000
 
 async function expectStrictPass(name: string): Promise<MutateOutput> {
