@@ -47,6 +47,7 @@ export function summaryHeadline(summary: RunSummary): Headline {
       ...unjudged,
       ...undeclaredUnknownTexts(summary),
       ...harmlessBugTexts(summary),
+      ...uncheckedCatcherTexts(summary),
       ...beyond,
       ...(summary.isQuick && summary.status !== 'passed' && !summary.onlyLemmas ? ['This was a quick check.'] : []),
       ...effectNotes(summary),
@@ -93,6 +94,14 @@ function harmlessBugTexts({ harmlessBugs: names }: RunSummary): string[] {
   if (names.length === 0) return []
   const [subject, pronoun] = names.length === 1 ? [`bug ${names[0]} is`, 'it'] : [`bugs ${listed(names)} are`, 'them']
   return [`The original's planted ${subject} no longer caught. Your change may have made ${pronoun} harmless.`]
+}
+
+/** The report of a whole suite says this in the bug's row. */
+function uncheckedCatcherTexts({ status, targets }: RunSummary): string[] {
+  const catcher = targets[0]?.uncheckedCatcher
+  if (catcher === undefined || targets.length > 1 || status === 'failed') return []
+  const reason = catcher.applies ? 'was left out of this check' : 'does not apply in this configuration'
+  return [`'${catcher.title}', which should catch the planted bug, ${reason}.`]
 }
 
 const targetsWith = (status: Status, { targets }: RunSummary): TargetSummary[] =>
@@ -197,8 +206,9 @@ function proofText(evidence: readonly PassEvidence[]): string {
 }
 
 /** For `check`: says where `--expected` would give a different result. */
-export function expectedFlagNotes({ basis, status, asExpected, targets }: RunSummary): string[] {
-  if (basis === 'expectation') return []
+export function expectedFlagNotes(summary: RunSummary): string[] {
+  const { basis, status, asExpected, targets } = summary
+  if (basis === 'expectation' || uncheckedCatcherTexts(summary).length > 0) return []
   if (
     status === 'failed' &&
     asExpected === true &&

@@ -6,11 +6,12 @@
 import { type Verdict, worst } from '../../checkers/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import { isScript } from '../../kernel/base/property-kinds/index.js'
+import { propertiesFor } from '../../properties/index.js'
 import { isAccepted } from '../../properties/kinds/origin/index.js'
-import { propertyTitle } from '../../traces/index.js'
+import { findTitle, propertyTitle } from '../../traces/index.js'
 import { brokenFiles } from '../loading/project-groups.js'
 import type { CheckFileOutput } from '../loading/project-result.js'
-import { configName } from '../loading/targets.js'
+import { applicableScripts, configName } from '../loading/targets.js'
 import { EXIT } from '../platform/errors.js'
 import { relativeTo } from '../platform/file-names.js'
 import { type EffectSummary, summariseEffects } from './change-effects.js'
@@ -40,6 +41,8 @@ export interface TargetSummary {
   readonly undeclaredUnknown: readonly string[]
   /** The titles of its scripts, for which `violated` means impossible. */
   readonly scripts: readonly string[]
+  /** For a planted bug, the property that must catch it, if that was not checked. */
+  readonly uncheckedCatcher?: { readonly title: string; readonly applies: boolean }
   readonly asExpected: boolean | null
 }
 
@@ -159,8 +162,17 @@ function targetSummary(result: TargetResult, basis: Basis, isInProject: boolean)
     undeclared: skipped.filter((each) => each.verdict === 'invalid').map(propertyTitle),
     undeclaredUnknown: skipped.filter((each) => each.verdict === 'unknown').map(propertyTitle),
     scripts: result.properties.filter(isScript).map(propertyTitle),
+    ...uncheckedCatcherOf(result),
     asExpected,
   }
+}
+
+function uncheckedCatcherOf({ target }: TargetResult): Pick<TargetSummary, 'uncheckedCatcher'> {
+  const { suite, config, caughtBy, properties, scripts = [] } = target
+  const isCatcher = ({ name }: { readonly name: string }): boolean => name === caughtBy
+  if (caughtBy === null || [...properties, ...scripts].some(isCatcher)) return {}
+  const applies = [...propertiesFor(suite, config), ...applicableScripts(target)].some(isCatcher)
+  return { uncheckedCatcher: { title: findTitle(suite.properties, caughtBy), applies } }
 }
 
 /** The verdict whose mark and colour stand for a status. */

@@ -151,6 +151,22 @@ test.each([
   expect(ended.code).toBe(code)
 })
 
+test.each([
+  ['check', "{ only: ['noisy'] }", ['--expected'], 2, 'does not apply in this configuration'],
+  ['check', "{ only: ['noisy'] }", [], 0, 'does not apply in this configuration'],
+  ['exhaust', "{ only: ['noisy'] }", [], 0, 'does not apply in this configuration'],
+  ['check', '{}', ['--expected', '--property', 'counts two'], 2, 'was left out of this check'],
+  ['check', '{}', ['--expected'], 0, undefined],
+])('%s says if the catcher of a planted bug is unchecked: %s %j', async (command, options, flags, code, reason) => {
+  const changes = "{ sink: { receive: { add: (state) => next(state.set('n', state.n + 2)) } } }"
+  const bug = `{ variant: vocabulary().variant(counter, 'doubles', ${changes}), caughtBy: 'bounded' }`
+  const file = fileWith(source({ options }).replace(/\]\)\n$/, `], { variants: [${bug}] })`), 'model.ts')
+  const ended = await quickly([command, `${file}/doubles`, ...flags])
+  expect(/'bounded', which should catch the planted bug, (.*)\./.exec(ended.stdout)?.[1]).toBe(reason)
+  expect(ended.stdout).not.toContain('was not found')
+  expect(ended.code).toBe(code)
+})
+
 test('the assertions of a machine without an invariant are searched', async () => {
   const model = `import { assert, sometimes } from 'faultline'
 import { oneOf, range, variables } from 'faultline/machine'
