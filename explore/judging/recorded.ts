@@ -1,5 +1,6 @@
 /** Records a run as a trace with an explanation. */
 
+import { withDistinctValues } from '../../kernel/base/index.js'
 import {
   isHistoryProperty,
   isQuiescenceProperty,
@@ -97,7 +98,7 @@ export const explain = (run: Run, property: AnyProperty, judge: Judge): Required
   guardedFields(() => explanationFields(violationSentences(run, property, judge)))
 
 export function violationSentences(run: Run, property: AnyProperty, judge: Judge): ExplanationSentence[] {
-  if (isHistoryProperty(property)) return explainHistory(run, property.checker)
+  if (isHistoryProperty(property)) return withDistinctValues(() => explainHistory(run, property.checker))
   return [
     ...explainPredicate(run, property, judge),
     ...downNodeSentences(run, property, readerOf(run, property, judge)),
@@ -116,7 +117,7 @@ function explainPredicate(run: Run, property: PredicateProperty, judge: Judge): 
     const changes = citedSteps(sentences).length > 0 ? [] : lastChanges(run, (view) => explainer(view, pastOf(run)))
     return [...sentences, ...changes]
   }
-  return guardedExplanation(property.name, custom, values)
+  return guardedExplanation(property.name, () => withDistinctValues(custom), values)
 }
 
 /** Falls back to the verdict if the property reads nothing that can be shown. */

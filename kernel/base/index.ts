@@ -11,4 +11,14 @@ export { findTypo, nearestName, noSuchName, shownNames, suggestName } from './ne
 export { quoteShellWord } from './shell.js'
 export { listText, textOrJson } from './text.js'
 export { ArgumentError, UsageError } from './usage-error.js'
-export { hasPlainPrototype, initialOf, isList, isRecord, sameValue, showValue, valueKey } from './value.js'
+export {
+  hasPlainPrototype,
+  initialOf,
+  isList,
+  isRecord,
+  sameValue,
+  showValue,
+  valueKey,
+  WHOLE_VALUE_WIDTH_MAX,
+  withDistinctValues,
+} from './value.js'

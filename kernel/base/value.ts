@@ -22,6 +22,36 @@ export function sameValue(a: Value, b: Value): boolean {
 }
 
 /**
+ * The longest value that is shown whole to tell it from another. An excerpt from the middle would be shorter, but a secret is
+ * recognised only by its beginning or its end.
+ */
+export const WHOLE_VALUE_WIDTH_MAX = 400
+
+/** Set during `withDistinctValues`. It is ambient because checkers and users' specifications call `showValue` with one value at a time. */
+let mayShorten: ((value: Value, shortened: string) => boolean) | undefined
+
+/** Calls `describe`. If `showValue` shortened different values to one text, calls it again, and shows those whole. */
+export function withDistinctValues<Result>(describe: () => Result): Result {
+  const outer = mayShorten
+  const keysByText = new Map<string, Set<string>>()
+  try {
+    mayShorten = (value, shortened) => {
+      keysByText.set(shortened, (keysByText.get(shortened) ?? new Set<string>()).add(valueKey(value)))
+      return true
+    }
+    const result = describe()
+    const ambiguous = new Set([...keysByText.values()].flatMap((keys) => (keys.size > 1 ? [...keys] : [])))
+    if (ambiguous.size === 0) return result
+    const isAmbiguous = (value: Value): boolean =>
+      ambiguous.has(valueKey(value)) || (isList(value) && value.some(isAmbiguous))
+    mayShorten = (value) => !isAmbiguous(value)
+    return describe()
+  } finally {
+    mayShorten = outer
+  }
+}
+
+/**
  * Formats a value as JSON, with null spelled `nil`. Text longer than `widthMax` is cut in the middle, because appended
  * values differ at their ends.
  */
@@ -30,7 +60,8 @@ export function showValue(value: Value, widthMax = 60): string {
     value === null ? 'nil' : isList(value) ? `[${value.map((v) => showValue(v)).join(', ')}]` : valueKey(value)
   if (text.length <= widthMax) return text
   const half = Math.floor((widthMax - 1) / 2)
-  return `${text.slice(0, half)}…${text.slice(text.length - half)}`
+  const shortened = `${text.slice(0, half)}…${text.slice(text.length - half)}`
+  return text.length <= WHOLE_VALUE_WIDTH_MAX && mayShorten?.(value, shortened) === false ? text : shortened
 }
 
 export function isList(value: Value | undefined): value is readonly Value[] {

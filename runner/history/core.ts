@@ -24,6 +24,7 @@ import {
   operationNamer,
 } from '../../checkers/linearizability/explanation/index.js'
 import { tryExplaining } from '../../checkers/linearizability/index.js'
+import { withDistinctValues } from '../../kernel/base/index.js'
 
 export interface LaneRow {
   readonly line: number
@@ -68,13 +69,16 @@ export function historyCore(
 ): HistoryCore {
   const { history, positions } = evidence.core
   const line = (at: number) => recorded.lines[positions[at]!]!
-  const own = recheckCore({ checker, specification }, history, shouldStop)
-  const explanation = explainWithCitations((cite) => [
-    ...(own
-      ? checker.explain!(own, { position: (at) => cite({ line: line(at) }) })
-      : checker.explain!(evidence, { position: (at) => cite({ line: recorded.lines[at]! }) })),
-    ...describeLongestLinearization(evidence, (at) => cite({ line: recorded.lines[at]! })),
-  ])
+  const { own, explanation } = withDistinctValues(() => {
+    const own = recheckCore({ checker, specification }, history, shouldStop)
+    const explanation = explainWithCitations((cite) => [
+      ...(own
+        ? checker.explain!(own, { position: (at) => cite({ line: line(at) }) })
+        : checker.explain!(evidence, { position: (at) => cite({ line: recorded.lines[at]! }) })),
+      ...describeLongestLinearization(evidence, (at) => cite({ line: recorded.lines[at]! })),
+    ])
+    return { own, explanation }
+  })
   const refuted = new Set(own ? impossibleOperations(own).map(({ invoked }) => invoked) : [])
   const drawn = drawnPositions(history, own?.conflict)
   const events = drawn.map((at) => history[at]!)

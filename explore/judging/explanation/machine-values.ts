@@ -1,7 +1,7 @@
 /** The values that a predicate of a plain machine reads at the end of a path. */
 import { canonicalText, type Json } from '../../../kernel/index.js'
 import type { MachineState, MachineSystem } from '../../../kernel/machine/index.js'
-import { valueWords, WidthLimit } from '../../../traces/render/words/index.js'
+import { comparedValueWords, valueWords } from '../../../traces/render/words/index.js'
 import { lastChange, type ValueRead } from './value-sentences.js'
 
 interface MachineValueRead extends ValueRead {
@@ -16,18 +16,28 @@ export function machineValuesRead(
   path: readonly MachineState[],
 ): MachineValueRead[] {
   const states = path.map((state) => system.jsonOf(state))
-  return Object.entries(system.readBy(predicate, path.at(-1)!)).flatMap(([variable, read]) =>
-    keyPathsOf(read).map((keys): MachineValueRead => {
-      const valueAfter = (step: number) => keys.reduce<Json>(entryOf, states[step]![variable]!)
-      const name = [variable, ...keys.map((key) => valueWords(key))].join('.')
-      return {
-        name,
-        valueIn: (state) => keys.reduce<Json>(entryOf, system.jsonOf(state)[variable]!),
-        describe: (width) => `${name} = ${valueWords(valueAfter(path.length - 1), new WidthLimit(width))}`,
-        since: lastChange(path.length - 1, valueAfter, (a, b) => canonicalText(a) === canonicalText(b)),
-      }
-    }),
+  const last = path.length - 1
+  const reads = Object.entries(system.readBy(predicate, path[last]!)).flatMap(([variable, read]) =>
+    keyPathsOf(read).map((keys) => ({
+      variable,
+      keys,
+      valueAfter: (step: number): Json => keys.reduce<Json>(entryOf, states[step]![variable]!),
+    })),
   )
+  /** A property that reads several entries of a variable probably compares them. Otherwise, any two values may be. */
+  const comparedWith = (variable: string): Json[] => {
+    const entries = reads.filter((each) => each.variable === variable)
+    return (entries.length > 1 ? entries : reads).map(({ valueAfter }) => valueAfter(last))
+  }
+  return reads.map(({ variable, keys, valueAfter }): MachineValueRead => {
+    const name = [variable, ...keys.map((key) => valueWords(key))].join('.')
+    return {
+      name,
+      valueIn: (state) => keys.reduce<Json>(entryOf, system.jsonOf(state)[variable]!),
+      describe: (width) => `${name} = ${comparedValueWords(valueAfter(last), comparedWith(variable), width)}`,
+      since: lastChange(last, valueAfter, (a, b) => canonicalText(a) === canonicalText(b)),
+    }
+  })
 }
 
 const entriesOf = (value: Json): readonly (readonly [Json, Json])[] =>

@@ -2,6 +2,7 @@
 
 import { is } from 'immutable'
 import type { HistoryEvent } from '../../../checkers/history/index.js'
+import { isRecord } from '../../../kernel/base/index.js'
 import type { KindJudgedOn } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyView, canonicalText, type Json, type Run, systemKind, toJson, viewOf } from '../../../kernel/index.js'
 import { MACHINE_NODE, machineOf, packedStateOf } from '../../../kernel/machine-adapter/internal.js'
@@ -9,7 +10,7 @@ import type { AnyProperty } from '../../../properties/index.js'
 import { ofMachine } from '../../../properties/internal.js'
 import type { ExplanationSentence, SentencePart } from '../../../traces/explanation/index.js'
 import { widthOf } from '../../../traces/render/index.js'
-import { contrastedValueWords, NIL_TEXT, valueWords, WidthLimit } from '../../../traces/render/words/index.js'
+import { comparedValueWords, NIL_TEXT, valueWords, WidthLimit } from '../../../traces/render/words/index.js'
 import { machineValuesRead } from './machine-values.js'
 import { type ReadDepth, recordFieldsRead, type StateRead, trackReads } from './tracked-reads.js'
 import { lastChange, mergeText, type ValueRead } from './value-sentences.js'
@@ -120,11 +121,12 @@ function describeValue(
     )
     return listTail(messages, width)
   }
-  const json = toJson(value)
-  const shown =
-    hidden.length === 0 ? json : Object.fromEntries(Object.entries(json!).filter(([field]) => !hidden.includes(field)))
-  const compared = others.map((other) => toJson(other ?? null))
-  return contrastedValueWords(shown, compared, new WidthLimit(width), readFields)
+  const shown = (each: unknown): Json => {
+    const json = toJson(each ?? null)
+    if (hidden.length === 0 || !isRecord(json)) return json
+    return Object.fromEntries(Object.entries(json).filter(([field]) => !hidden.includes(field)))
+  }
+  return comparedValueWords(shown(value), others.map(shown), width, readFields)
 }
 
 const ARGUMENT_WIDTH_MAX = 24

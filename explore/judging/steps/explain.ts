@@ -5,7 +5,7 @@ import { mappedState } from '../../../kernel/machine-adapter/internal.js'
 import type { Past } from '../../../properties/index.js'
 import { citeStep, type ExplanationSentence, type SentencePart } from '../../../traces/explanation/index.js'
 import { propertyTitle } from '../../../traces/index.js'
-import { valueWords, WidthLimit } from '../../../traces/render/words/index.js'
+import { comparedValueWords } from '../../../traces/render/words/index.js'
 import { lastChange, machineValuesRead, mergeText, type StepValue, stepValuesRead } from '../explanation/index.js'
 import { buildPast, citingSentences, guardedExplanation, pastOf } from '../past.js'
 import { explainRefinement } from './explain-refinement.js'
@@ -28,7 +28,8 @@ const VALUES_MAX = 8
 const VALUE_WIDTH_MAX = 72
 
 const sentence = (...parts: SentencePart[]): ExplanationSentence => ({ parts: mergeText(parts) })
-const words = (value: unknown): string => valueWords(toJson(value ?? null), new WidthLimit(VALUE_WIDTH_MAX))
+const words = (value: unknown, other?: unknown): string =>
+  comparedValueWords(toJson(value ?? null), [toJson(other ?? null)], VALUE_WIDTH_MAX)
 
 /** Expects a path whose last step, or only state, violates the property. */
 export function explainStep(judge: StepJudge, path: StepPath, values: StepValues): ExplanationSentence[] {
@@ -85,10 +86,14 @@ function describeField(judge: NodeStepJudge, path: StepPath): ExplanationSentenc
   // The step after which the value could no longer become what it is now.
   const since = lastChange(step - 1, (at) => findChange(states[at]!, states[step]!), isSameChange)
   return [
-    sentence(`${subject} changed from ${words(from)} to ${words(to)} `, citeStep(step), `, but it ${demand}.`),
+    sentence(
+      `${subject} changed from ${words(from, to)} to ${words(to, from)} `,
+      citeStep(step),
+      `, but it ${demand}.`,
+    ),
     since === 0
-      ? sentence(`It was ${words(from)} from the start.`)
-      : sentence(`It became ${words(from)} `, citeStep(since), '.'),
+      ? sentence(`It was ${words(from, to)} from the start.`)
+      : sentence(`It became ${words(from, to)} `, citeStep(since), '.'),
   ]
 }
 
@@ -176,8 +181,8 @@ export function machineStepValues(system: MachineSystem, judge: StepJudge, path:
     return [...new Map(values.map((value) => [value.name, value])).values()].map(({ name, valueIn }) => ({
       name,
       isChanged: canonicalText(valueIn(before)) !== canonicalText(valueIn(after)),
-      before: (width) => valueWords(valueIn(before), new WidthLimit(width)),
-      after: (width) => valueWords(valueIn(after), new WidthLimit(width)),
+      before: (width) => comparedValueWords(valueIn(before), [valueIn(after)], width),
+      after: (width) => comparedValueWords(valueIn(after), [valueIn(before)], width),
     }))
   }
   return { offset, pastOf: (cite) => buildPast<unknown>(last, variablesAt, naming, shifted(cite)), read }

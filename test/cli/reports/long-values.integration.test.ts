@@ -1,0 +1,71 @@
+/** An explanation tells apart long values that differ only in the middle. */
+import { expect, test } from 'vitest'
+import { fileWith, quickly } from '../run.js'
+
+const [OLD, NEW] = ['old', 'new'].map((name) => `${'a'.repeat(50)}/${name}/${'z'.repeat(50)}`) as [string, string]
+const unwrapped = (text: string): string => text.replace(/\s/g, '')
+
+const protocolWith = (
+  property: string,
+): string => `import { always, everyStep, history, suite, vocabulary } from 'faultline'
+import { linearizable, register } from 'faultline/checkers'
+import { Record } from 'immutable'
+const { role, next, complete, protocol } = vocabulary()
+const store = role({
+  init: () => Record({ stored: '${OLD}', cached: '${OLD}' })(),
+  invoke: {
+    write: (state, { id, value }) => next(state.set('stored', value), complete(id, value)),
+    read: (state, { id }) => next(state, complete(id, state.cached)),
+  },
+})
+const workload = () => [[{ f: 'write', value: '${NEW}' }, { f: 'read' }]]
+const cache = protocol({ name: 'cache', roles: { store }, cluster: () => ({ store: 1 }), configs: { one: {} }, workload })
+export const checks = suite(cache, [${property}])`
+
+const machineWith = (property: string): string => `import { always, everyStep } from 'faultline'
+import { oneOf, variables } from 'faultline/machine'
+import { machineSuite } from 'faultline/properties'
+const { machine } = variables(() => ({ stored: oneOf('${OLD}', '${NEW}'), cached: oneOf('${OLD}', '${NEW}') }))
+const init = () => ({ stored: '${OLD}', cached: '${OLD}' })
+const cache = machine({ name: 'cache', configs: { one: {} }, init, actions: () => ({ Write: () => ({ stored: '${NEW}' }) }) })
+export const checks = machineSuite(cache, [${property}])`
+
+const STATE = [`stored = ${NEW}`, `cached = ${OLD}`]
+const STEP = [`stored changed from ${OLD} to ${NEW}`]
+const HISTORY = [`read()→"${OLD}" by`, `write("${NEW}") by`]
+
+test.each([
+  ['an invariant', protocolWith("always('p', ({ nodes: { store: [s] } }) => s.stored === s.cached)"), STATE],
+  ['a step', protocolWith("everyStep('p', (a, b) => a.nodes.store[0].stored === b.nodes.store[0].stored)"), STEP],
+  ['a history', protocolWith(`history('p', linearizable(register({ initial: '${OLD}' })))`), HISTORY],
+  ["a machine's invariant", machineWith("always('p', ({ stored, cached }) => stored === cached)"), STATE],
+  ["a machine's step", machineWith("everyStep('p', (a, b) => a.stored === b.stored)"), STEP],
+])('in %s', async (_, model, phrases) => {
+  const { code, stdout, stderr } = await quickly(`check ${fileWith(model, 'cache.ts')} --quick`)
+  expect(code, stderr).toBe(1)
+  for (const phrase of phrases) expect(unwrapped(stdout), stdout).toContain(unwrapped(phrase))
+})
+
+async function checkStaleRead(first: unknown, second: unknown): Promise<string> {
+  const calls = [
+    { f: 'write', value: first },
+    { f: 'write', value: second },
+    { f: 'read', value: first },
+  ]
+  const events = calls.flatMap((call) => ['invoke', 'ok'].map((type) => JSON.stringify({ process: 0, type, ...call })))
+  const { code, stdout } = await quickly(`history ${fileWith(events.join('\n'), 'stale.jsonl')}`)
+  expect(code).toBe(1)
+  return unwrapped(stdout)
+}
+
+test('in a recorded history', async () => {
+  const report = await checkStaleRead(OLD, NEW)
+  for (const phrase of HISTORY) expect(report).toContain(unwrapped(phrase))
+})
+
+test('a value that is shown whole hides its secret', async () => {
+  const record = (state: string) => ({ about: 'a'.repeat(50), password: 'Qx7'.repeat(40), state, zone: 'z'.repeat(50) })
+  const report = await checkStaleRead(record('old'), record('new'))
+  expect(report).toContain('"state":"old"')
+  expect(report).not.toContain('Qx7')
+})
