@@ -42,9 +42,11 @@ function namedSecret(name: string, text: string): string[] {
   return isSecret(name, value) ? [value] : []
 }
 
+const isProse = (text: string): boolean => /\s/.test(text) && !text.split(/\s+/).some((word) => isSecret('token', word))
+
 /** For a value below a secret's name, as in `passwords: { admin: … }`. A group may also describe a secret, as a schema does. */
 const memberSecret = (group: string, text: string): string[] =>
-  namedSecret(group, text).filter((value) => isDistinctive(value) && !/\s/.test(value))
+  namedSecret(group, text).filter((value) => isDistinctive(value) && !isProse(value))
 
 function positionalCredentials(text: string): string[] {
   // A connection string ends with its quotes.
@@ -85,8 +87,10 @@ function collectSecrets(value: unknown, name: string, group: string | undefined,
   if (typeof value === 'string') {
     if (classifyName(name) !== 'ordinary') secrets.push(...namedSecret(name, value))
     else if (group !== undefined && !TAG_NAME.test(name)) secrets.push(...memberSecret(group, value))
-    if (MAY_ENCLOSE_SECRET.test(value)) for (const secret of secretsInText(value)) secrets.push(secret)
+    collectEnclosedSecrets(value, secrets)
   }
+  // The key of a map can be a connection string.
+  collectEnclosedSecrets(name, secrets)
   if (typeof value !== 'object' || value === null || ArrayBuffer.isView(value)) return
   const inner = classifyName(name) === 'ordinary' ? group : name
   if (!Array.isArray(value)) {
@@ -97,6 +101,10 @@ function collectSecrets(value: unknown, name: string, group: string | undefined,
       collectSecrets(fields[key], key === 'value' ? valueName : key, inner, secrets)
   } else if (isEntry(value, name)) collectSecrets(value.at(-1), value.at(-2), inner, secrets)
   else for (const item of value) collectSecrets(item, name, inner, secrets)
+}
+
+function collectEnclosedSecrets(text: string, secrets: string[]): void {
+  if (MAY_ENCLOSE_SECRET.test(text)) for (const secret of secretsInText(text)) secrets.push(secret)
 }
 
 /** The strings in the object or list that opens at `start`, without keys and tags. */
