@@ -7,6 +7,7 @@ import { type Verdict, worst } from '../../checkers/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import { isScript } from '../../kernel/base/property-kinds/index.js'
 import { propertiesFor } from '../../properties/index.js'
+import { ASSERTIONS_HOLD } from '../../properties/internal.js'
 import { isAccepted } from '../../properties/kinds/origin/index.js'
 import { findTitle, propertyTitle } from '../../traces/index.js'
 import { brokenFiles } from '../loading/project-groups.js'
@@ -170,7 +171,8 @@ function targetSummary(result: TargetResult, basis: Basis, isInProject: boolean)
 function uncheckedCatcherOf({ target }: TargetResult): Pick<TargetSummary, 'uncheckedCatcher'> {
   const { suite, config, caughtBy, properties, scripts = [] } = target
   const isCatcher = ({ name }: { readonly name: string }): boolean => name === caughtBy
-  if (caughtBy === null || [...properties, ...scripts].some(isCatcher)) return {}
+  // Assertions run with the model's code, whatever is selected.
+  if (caughtBy === null || caughtBy === ASSERTIONS_HOLD || [...properties, ...scripts].some(isCatcher)) return {}
   const applies = [...propertiesFor(suite, config), ...applicableScripts(target)].some(isCatcher)
   return { uncheckedCatcher: { title: findTitle(suite.properties, caughtBy), applies } }
 }

@@ -49,6 +49,13 @@ export async function varyPlan(words: readonly string[], flags: CheckFlags): Pro
     (name) => !targets.some(({ suite, properties }) => properties.some(selectorFor(suite, name))),
   )
   if (targets.length === 0 || unmatched !== undefined) {
+    const [script] = chosen.flatMap(({ suite, caughtBy }) =>
+      suite.properties.filter(selectorFor(suite, unmatched ?? caughtBy ?? undefined)).filter(isScript),
+    )
+    if (script !== undefined)
+      throw new UsageError(
+        `expected a property that applies to generated scenarios, got the script '${propertyTitle(script)}'; check it without --vary`,
+      )
     const known = chosen.flatMap(({ suite }) => suite.properties.map(propertyTitle))
     throw unknownName('property', unmatched!, known, { where: `of ${chosen.map(({ name }) => name).join(', ')}` })
   }

@@ -167,6 +167,23 @@ test.each([
   expect(ended.code).toBe(code)
 })
 
+test.each([
+  ['story', ['check', '--vary'], 254, "got the script 'story'; check it without --vary"],
+  ['bounded', ['check', '--vary', '--property', 'story'], 254, "got the script 'story'"],
+  ['assertions hold', ['exhaust', '--property', 'bounded'], 0, 'Passed'],
+])('a planted bug that %s should catch, with %j', async (caughtBy, words, code, text) => {
+  const bug = `{ variant: vocabulary().variant(counter, 'same', { sink: { durable: ['n'] } }), caughtBy: '${caughtBy}' }`
+  const story = "script('story', [{ until: ({ nodes }) => nodes.sink[0].n === 1 }])"
+  const model = source({ head: "import { script } from 'faultline'" }).replace(
+    /\]\)\n$/,
+    `${story}], { variants: [${bug}] })`,
+  )
+  const ended = await quickly([...words, `${fileWith(model, 'model.ts')}/same`])
+  expect(ended.stdout + ended.stderr).toContain(text)
+  expect(ended.stdout).not.toContain('was left out')
+  expect(ended.code).toBe(code)
+})
+
 test('the assertions of a machine without an invariant are searched', async () => {
   const model = `import { assert, sometimes } from 'faultline'
 import { oneOf, range, variables } from 'faultline/machine'
