@@ -19,6 +19,6 @@ export {
   sameValue,
   showValue,
   valueKey,
-  WHOLE_VALUE_WIDTH_MAX,
+  WHOLE_VALUE_LENGTH_MAX,
   withDistinctValues,
 } from './value.js'

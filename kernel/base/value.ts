@@ -25,7 +25,7 @@ export function sameValue(a: Value, b: Value): boolean {
  * The longest value that is shown whole to tell it from another. An excerpt from the middle would be shorter, but a secret is
  * recognised only by its beginning or its end.
  */
-export const WHOLE_VALUE_WIDTH_MAX = 400
+export const WHOLE_VALUE_LENGTH_MAX = 400
 
 /** Set during `withDistinctValues`. It is ambient because checkers and users' specifications call `showValue` with one value at a time. */
 let mayShorten: ((value: Value, shortened: string) => boolean) | undefined
@@ -61,7 +61,7 @@ export function showValue(value: Value, widthMax = 60): string {
   if (text.length <= widthMax) return text
   const half = Math.floor((widthMax - 1) / 2)
   const shortened = `${text.slice(0, half)}…${text.slice(text.length - half)}`
-  return text.length <= WHOLE_VALUE_WIDTH_MAX && mayShorten?.(value, shortened) === false ? text : shortened
+  return text.length <= WHOLE_VALUE_LENGTH_MAX && mayShorten?.(value, shortened) === false ? text : shortened
 }
 
 export function isList(value: Value | undefined): value is readonly Value[] {

@@ -75,7 +75,7 @@ export function historyCore(
       ...(own
         ? checker.explain!(own, { position: (at) => cite({ line: line(at) }) })
         : checker.explain!(evidence, { position: (at) => cite({ line: recorded.lines[at]! }) })),
-      ...describeLongestLinearization(evidence, (at) => cite({ line: recorded.lines[at]! })),
+      ...describeLongestLinearization(evidence, specification, (at) => cite({ line: recorded.lines[at]! })),
     ])
     return { own, explanation }
   })
@@ -151,7 +151,11 @@ const TAIL_MAX = 3
 /**
  * Describes the longest partial linearization of the whole history, which is more informative than that of the core.
  */
-function describeLongestLinearization(evidence: NotLinearizableEvidence, position: (at: number) => string): string[] {
+function describeLongestLinearization(
+  evidence: NotLinearizableEvidence,
+  specification: SequentialSpecification,
+  position: (at: number) => string,
+): string[] {
   const { among, silent, areLongest, operations, prefixes, key } = evidence
   const [prefix] = prefixes as [(typeof prefixes)[0]]
   const { order } = prefix
@@ -159,6 +163,8 @@ function describeLongestLinearization(evidence: NotLinearizableEvidence, positio
   const scope = key === undefined ? 'of the history' : 'of this object'
   const ends = neededOf(prefix)
     .slice(-TAIL_MAX)
+    // The evidence named each operation without regard to the other values in the explanation.
+    .map(operationNamer(specification))
     .map(({ text, process, invoked }) => `${text} by client ${process} (${position(invoked)})`)
   const omittedNote =
     silent === 0 ? '' : ` (without ${silent} that failed or ${silent === 1 ? 'has' : 'have'} no known result)`

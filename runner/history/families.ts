@@ -18,6 +18,7 @@ import {
   sessionCheckers,
 } from '../../checkers/index.js'
 import { checkBothReadings, checkedRecording, impliedOptions, withoutDoubts } from '../../checkers/internal.js'
+import { withDistinctValues } from '../../kernel/base/index.js'
 import { UsageError, unknownName } from '../platform/errors.js'
 import { families } from './flags.js'
 
@@ -121,8 +122,8 @@ export function explanationOf(
   // Also explain a pass that holds only because the order of writes is unknown.
   if (evidence === undefined || (verdict !== 'invalid' && !('unlessIssued' in evidence)))
     return { why: [], whyParts: [] }
-  return explainWithCitations(
-    (cite) => checker.explain?.(evidence, { position: (at) => cite({ line: lines[at]! }) }) ?? [],
+  return withDistinctValues(() =>
+    explainWithCitations((cite) => checker.explain?.(evidence, { position: (at) => cite({ line: lines[at]! }) }) ?? []),
   )
 }
 

@@ -18,7 +18,13 @@ export function machineValuesRead(
   const states = path.map((state) => system.jsonOf(state))
   const last = path.length - 1
   const reads = Object.entries(system.readBy(predicate, path[last]!)).flatMap(([variable, read]) =>
-    keyPathsOf(read).map((keys) => ({
+    [
+      ...keyPathsOf(read),
+      ...lastRemovedKeys(
+        read,
+        states.map((state) => state[variable]!),
+      ),
+    ].map((keys) => ({
       variable,
       keys,
       valueAfter: (step: number): Json => keys.reduce<Json>(entryOf, states[step]![variable]!),
@@ -35,8 +41,27 @@ export function machineValuesRead(
       name,
       valueIn: (state) => keys.reduce<Json>(entryOf, system.jsonOf(state)[variable]!),
       describe: (width) => `${name} = ${comparedValueWords(valueAfter(last), comparedWith(variable), width)}`,
-      since: lastChange(last, valueAfter, (a, b) => canonicalText(a) === canonicalText(b)),
+      since: lastChange(last, valueAfter, isSame),
     }
+  })
+}
+
+const isSame = (a: Json, b: Json): boolean => canonicalText(a) === canonicalText(b)
+
+/** The key paths that the last change removed from a variable that was read whole. The entries that remain would not show that change. */
+function lastRemovedKeys(read: Json, values: readonly Json[]): Json[][] {
+  if (!isSame(read, values.at(-1)!)) return []
+  const step = lastChange(values.length - 1, (at) => values[at]!, isSame)
+  return step === 0 ? [] : removedKeys(values[step - 1]!, values[step]!)
+}
+
+function removedKeys(before: Json, after: Json): Json[][] {
+  const kept = new Map(entriesOf(after).map(([key, inner]) => [canonicalText(key), inner]))
+  // A value without entries is shown whole.
+  if (kept.size === 0) return []
+  return entriesOf(before).flatMap(([key, inner]) => {
+    const now = kept.get(canonicalText(key))
+    return now === undefined ? [[key]] : removedKeys(inner, now).map((keys) => [key, ...keys])
   })
 }
 

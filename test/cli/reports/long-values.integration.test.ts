@@ -46,6 +46,36 @@ test.each([
   for (const phrase of phrases) expect(unwrapped(stdout), stdout).toContain(unwrapped(phrase))
 })
 
+/** The report on a machine whose variable `b` starts equal to `a`, and must stay so. */
+async function checkChange(before: string, after: string): Promise<string> {
+  const model = `import { always } from 'faultline'
+import { anyValue, variables } from 'faultline/machine'
+import { machineSuite } from 'faultline/properties'
+import { is, Map, Range } from 'immutable'
+const { machine } = variables(() => ({ a: anyValue(), b: anyValue() }))
+const opaque = (n) => 'Qx7'.repeat(5) + n
+const init = () => ({ a: ${before}, b: ${before} })
+const pair = machine({ name: 'pair', configs: { one: {} }, init, actions: () => ({ Change: ({ a }) => ({ b: ${after} }) }) })
+export const checks = machineSuite(pair, [always('p', ({ a, b }) => is(a, b))])`
+  const { code, stdout, stderr } = await quickly(`check ${fileWith(model, 'pair.ts')} --quick`)
+  expect(code, stderr).toBe(1)
+  return stdout
+}
+
+test("names the entry that a machine's map has lost", async () => {
+  const report = await checkChange("Map(Range(0, 20).map((i) => ['k' + i, i]))", "a.delete('k17')")
+  expect(report).toContain('b.k17 = ∅ (since step 1)')
+})
+
+test.each([
+  ['a key', (n: number) => `Map([['postgres://app:' + opaque(${n}) + '@db', 1]])`],
+  ['a passphrase', (n: number) => `Map({ passwords: Map({ admin: "it's long ".repeat(9) + opaque(${n}) }) })`],
+])('hides the secret in %s that differs', async (_, value) => {
+  const report = await checkChange(value(1), value(2))
+  expect(report).toContain('***')
+  expect(unwrapped(report)).not.toContain('Qx7Qx7')
+})
+
 async function checkStaleRead(first: unknown, second: unknown): Promise<string> {
   const calls = [
     { f: 'write', value: first },
@@ -61,6 +91,7 @@ async function checkStaleRead(first: unknown, second: unknown): Promise<string> 
 test('in a recorded history', async () => {
   const report = await checkStaleRead(OLD, NEW)
   for (const phrase of HISTORY) expect(report).toContain(unwrapped(phrase))
+  expect(report).toContain(unwrapped(`ends with write("${OLD}")`))
 })
 
 test('a value that is shown whole hides its secret', async () => {

@@ -20,7 +20,8 @@ test.each([
 
 test('shortens text past the limit', () => {
   const [a, b] = [path('one', 200), path('two', 200)]
-  expect(comparedValueWords(a, [b], 80).length).toBeLessThanOrEqual(80)
+  for (const wrap of [(text: string) => text, (text: string) => ({ $set: [[text]] })])
+    expect(comparedValueWords(wrap(a), [wrap(b)], 80)).toMatch(/^.{1,80} with a difference in the omitted part$/)
   expect(withDistinctValues(() => [showValue(a), showValue(b)])[0]).toBe(showValue(a))
 })
 

@@ -1,15 +1,16 @@
 /** Formats a value in an explanation, so that shortening does not make it look like another one. */
-import { WHOLE_VALUE_WIDTH_MAX } from '../../../kernel/base/index.js'
+import { WHOLE_VALUE_LENGTH_MAX } from '../../../kernel/base/index.js'
 import { compareJson, type Json } from '../../../kernel/index.js'
 import { changesBetween } from '../../changes.js'
 import type { StateChange } from '../../trace.js'
 import { isMember, pathWords } from './change.js'
 import { isComposite } from './shape.js'
-import { contrastedValueWords, shortValueWords } from './value.js'
+import { contrastedValueWords, valueWords } from './value.js'
 import { WidthLimit } from './width-limit.js'
 
 /** Bounds the work, which is quadratic. An explanation shows no more values than this. */
 const COMPARED_MAX = 8
+const UNNAMED_DIFFERENCE = 'with a difference in the omitted part'
 
 /**
  * Fits `width` unless the text would be that of a different value in `others`. Then a string is shown whole, and a composite value
@@ -30,14 +31,24 @@ export function comparedValueWords(
     .slice(0, COMPARED_MAX)
     .filter((other) => shorten(other) === text)
   if (alike.length === 0) return text
-  if (!isComposite(value)) return shortValueWords(value, WHOLE_VALUE_WIDTH_MAX)
-  const differences = alike.flatMap((other) => changesBetween(other, value, ['value']).slice(0, 1))
-  return `${text} ${[...new Set(differences.map(entryWords))].join(', ')}`.trimEnd()
+  if (!isComposite(value)) {
+    const whole = valueWords(value)
+    return whole.length <= WHOLE_VALUE_LENGTH_MAX ? whole : `${text} ${UNNAMED_DIFFERENCE}`
+  }
+  return `${text} ${[...new Set(alike.map((other) => differenceFrom(other, value)))].join(', ')}`
+}
+
+/** Prefers an entry that `value` has to one that it lacks. */
+function differenceFrom(other: Json, value: Json): string {
+  const changes = changesBetween(other, value, ['value'])
+  const change = changes.find(({ after }) => after !== undefined) ?? changes[0]
+  const words = change && entryWords(change)
+  return words !== undefined && words.length <= WHOLE_VALUE_LENGTH_MAX ? words : UNNAMED_DIFFERENCE
 }
 
 function entryWords(change: Omit<StateChange, 'node'>): string {
   const path = pathWords(change.path, 1)
   if (change.after === undefined) return `without ${path}`
   if (isMember(change, false)) return `with ${path}`
-  return `with ${path} = ${shortValueWords(change.after, WHOLE_VALUE_WIDTH_MAX)}`
+  return `with ${path} = ${valueWords(change.after)}`
 }
