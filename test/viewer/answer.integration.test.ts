@@ -5,7 +5,7 @@
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { folder, quickly } from '../cli/run.js'
+import { fileWith, folder, quickly } from '../cli/run.js'
 import { opened } from './browser.js'
 
 describe('the page', () => {
@@ -37,6 +37,21 @@ describe('the page', () => {
     await page.getByRole('button', { name: 'Compare' }).click()
     await page.waitForSelector('.comparison')
     expect(await top()).toBe(before)
+  })
+
+  test('tells apart values that differ only in their spaces', async () => {
+    const cwd = folder()
+    const calls = [
+      { f: 'write', value: 'a b' },
+      { f: 'write', value: 'a  b' },
+      { f: 'read', value: 'a b' },
+    ]
+    const events = calls.flatMap((call) =>
+      ['invoke', 'ok'].map((type) => JSON.stringify({ process: 0, type, ...call })),
+    )
+    await quickly(['history', fileWith(events.join('\n'), 'stale.jsonl'), '--html', 'stale.html'], { cwd })
+    const { page } = await opened(join(cwd, 'stale.html'))
+    expect(await page.locator('.why .prose').innerText()).toMatch(/read\(\)→"a b" .* missed write\("a {2}b"\)/)
   })
 
   test('of a witness says what can happen, with links to the steps', async () => {

@@ -70,6 +70,9 @@ export function wrapPhrases(
   return lines.map((line, i) => printedLine(line, i > 0 ? indent : 0, gap, pen))
 }
 
+/** A line never breaks at repeated spaces, because they may be all that tells two values apart. */
+const SINGLE_SPACE = /(?<! ) (?! )/
+
 /** Operators that stay on one line with both operands. */
 const SIGNS: ReadonlySet<string> = new Set(['→', '->', '+', '−', '-', '='])
 
@@ -81,7 +84,7 @@ function splitAtBreaks(text: string): string[] {
   const found: string[] = []
   let depth = 0
   let before = ''
-  for (const word of text.split(' ')) {
+  for (const word of text.trim().split(SINGLE_SPACE)) {
     const isJoined =
       SIGNS.has(before) || SIGNS.has(word) || /.(→|->)./.test(word) || /^(…|\.\.\.|\+\d+|--[a-z]+|step)$/.test(before)
     const isTrailingEllipsis = /^(…|\.\.\.);?$/.test(word) && !/[,;]$/.test(before)
@@ -100,7 +103,7 @@ function splitAtBreaks(text: string): string[] {
 
 function wordsOf(words: readonly string[], tone: Tone, widthMax: number): Word[] {
   return words
-    .flatMap((word) => (widthOf(word) > widthMax ? word.split(' ') : [word]))
+    .flatMap((word) => (widthOf(word) > widthMax ? word.split(SINGLE_SPACE) : [word]))
     .filter((word) => word !== '')
     .flatMap((word) => pieces(word, widthMax))
     .map((piece) => ({ text: piece, tone, width: widthOf(piece) }))

@@ -8,7 +8,24 @@ const TEXT_MAX = 2_000
 /** Isolates the text's direction, so that it cannot reorder its surroundings. */
 export function isolatedText(text: string) {
   const cut = text.length > TEXT_MAX ? `${text.slice(0, TEXT_MAX)}…` : text
-  return /^[ -~]*$/.test(cut) ? cut : <bdi>{escapeControls(cut)}</bdi>
+  return /^[ -~]*$/.test(cut) ? keepSpaces(cut) : <bdi>{keepSpaces(escapeControls(cut))}</bdi>
+}
+
+const REPEATED_SPACES = /(?<=\S)( {2,})/
+
+/** A browser collapses repeated spaces, which may be all that tells two values apart. */
+function keepSpaces(text: string) {
+  const parts = text.split(REPEATED_SPACES)
+  if (parts.length === 1) return text
+  return parts.map((part, i) =>
+    i % 2 === 0 ? (
+      part
+    ) : (
+      <span key={i} class="spaces">
+        {part}
+      </span>
+    ),
+  )
 }
 
 export function Linked({ view, parts }: { view: TraceView; parts: readonly SentencePart[] }) {

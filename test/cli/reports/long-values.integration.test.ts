@@ -1,4 +1,4 @@
-/** An explanation tells apart long values that differ only in the middle. */
+/** An explanation tells apart values that differ only in the middle, or in their spaces. */
 import { expect, test } from 'vitest'
 import { fileWith, quickly } from '../run.js'
 
@@ -65,6 +65,12 @@ export const checks = machineSuite(pair, [always('p', ({ a, b }) => is(a, b))])`
 test("names the entry that a machine's map has lost", async () => {
   const report = await checkChange("Map(Range(0, 20).map((i) => ['k' + i, i]))", "a.delete('k17')")
   expect(report).toContain('b.k17 = ∅ (since step 1)')
+})
+
+test('keeps the repeated spaces of a value', async () => {
+  const report = await checkChange("'Ada Lovelace'", "'Ada  Lovelace'")
+  expect(report).toContain("a = 'Ada Lovelace'")
+  expect(report).toContain("b = 'Ada  Lovelace' (since step 1)")
 })
 
 test.each([
