@@ -10,7 +10,7 @@
  * Messages sent more than once cannot be matched to their deliveries. They are skipped, and make an otherwise valid
  * history `unknown`. So do gaps, if indeterminate deliveries could have filled them all.
  */
-import { type Operation, showValue, type Value } from '../history/index.js'
+import { type Operation, showValue, type Value, valueKey } from '../history/index.js'
 import {
   type FindingPhrases,
   type Findings,
@@ -116,8 +116,7 @@ function groupIntoLanes(messages: DeliveredMessages, { senders }: OrderOptions):
   return lanes.values()
 }
 
-const keyOf = ({ sends }: Message) =>
-  sends[0]!.key === undefined ? '' : showValue(sends[0]!.key, Number.POSITIVE_INFINITY)
+const keyOf = ({ sends }: Message) => (sends[0]!.key === undefined ? '' : valueKey(sends[0]!.key))
 
 const byBegin = (a: Sent, b: Sent) => a.send.invoked - b.send.invoked
 const byEnd = (a: Sent, b: Sent) => a.send.completed! - b.send.completed!

@@ -61,6 +61,13 @@ describe('messages', () => {
     expect(whatOf('at-least-once', [send(1)], { receivers: 'each' })).toEqual(['undelivered'])
   })
 
+  test.each(['ordered-delivery', 'no-gaps'] as const)('%s: tells apart long keys that are shown alike', (name) => {
+    const [eu, us] = ['eu', 'us'].map((region) => ({ key: ['orders', `${'a'.repeat(50)}${region}${'z'.repeat(50)}`] }))
+    const receives = name === 'no-gaps' ? [receive(2)] : [receive(2), receive(1)]
+    expect(whatOf(name, [send(1, eu), send(2, us), ...receives])).toEqual([])
+    expect(whatOf(name, [send(1, eu), send(2, eu), ...receives])).toHaveLength(1)
+  })
+
   test('messages of a key are delivered in the order in which they were sent', () => {
     const sends = [send(1, { key: 'x' }), send(2, { key: 'x' }), send(3, { key: 'y' })]
     const { reason, explanation } = check('ordered-delivery', history(...sends, receive(3), receive(2), receive(1)))
