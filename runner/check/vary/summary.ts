@@ -35,12 +35,9 @@ export function summariseVary(outcomes: readonly VaryOutcome[], context: CheckCo
 }
 
 /** As in a plain check, a target that an error stopped is undecided. */
-export function isVariedAsExpected({
-  target: { caughtBy, properties },
-  summary,
-  failure,
-}: VaryOutcome): boolean | null {
-  const isUnchecked = caughtBy !== null && !properties.some(({ name }) => name === caughtBy)
+export function isVariedAsExpected({ target: { caughtBy }, summary, failure }: VaryOutcome): boolean | null {
+  const isUnchecked =
+    caughtBy !== null && !summary.properties.some(({ name, status }) => name === caughtBy && status !== 'skipped')
   if (failure?.result.error !== undefined || summary.verdict === 'unknown' || isUnchecked) return null
   return summary.verdict === (caughtBy === null ? 'valid' : 'invalid')
 }

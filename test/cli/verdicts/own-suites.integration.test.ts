@@ -264,3 +264,19 @@ describe('lines that never ran', () => {
     expect(await reportOf(project({ head: 'await 0', step }))).toContain('Not measured: which lines never ran')
   })
 })
+
+test.each([
+  ['settles', 2, 'Unknown'],
+  ['bounded', 1, 'lacks a violation'],
+])('--vary fails a planted bug that %s should catch only if it checks that property', async (caughtBy, code, text) => {
+  const bug = `{ variant: vocabulary().variant(counter, 'same', { sink: { durable: ['n'] } }), caughtBy: '${caughtBy}' }`
+  const settles = "eventually('settles', ({ nodes }) => nodes.sink[0].n >= 2)"
+  const model = source({ head: "import { eventually } from 'faultline'", limit: 9 }).replace(
+    /\]\)\n$/,
+    `${settles}], { variants: [${bug}] })`,
+  )
+  const flags = '--vary --expected --quick --property bounded --property settles'
+  const ended = await quickly(`check ${fileWith(model, 'model.ts')}/same ${flags}`)
+  expect(ended.stdout).toContain(text)
+  expect(ended.code).toBe(code)
+})
