@@ -1,4 +1,5 @@
 /** The job that looks for evidence against calling an inherited planted bug harmless. */
+import { findUnexplainedMiss } from '../../explore/analyses/differences/index.js'
 import { Sampler } from '../../explore/index.js'
 import { missesOriginalBug } from '../../explore/verdicts/inherited/index.js'
 import { originalOfCopy } from '../../properties/kinds/origin/index.js'
@@ -43,7 +44,8 @@ export async function answerUncaughtBug(
     return `the bug still ${harm}, so this property may be too weak; repair it, or change the bug's entry in variants`
   }
   const catcher = suite.properties.find(({ name }) => name === caughtBy)!
-  return missesOriginalBug(originalOfCopy(suite)!, protocol.variant!, catcher, shouldStop)
-    ? 'the property also misses this bug in the original model, so it may be too weak; if it is right, remove the bug from variants'
-    : null
+  const original = originalOfCopy(suite)!
+  if (missesOriginalBug(original, protocol.variant!, catcher, shouldStop))
+    return 'the property also misses this bug in the original model, so it may be too weak; if it is right, remove the bug from variants'
+  return findUnexplainedMiss({ protocol, options, seed, depth }, original, shouldStop) ?? null
 }

@@ -2,3 +2,4 @@
 
 export { type ComparedSteps, DifferenceFinder } from './difference-finder.js'
 export { hasOtherSettings } from './settings.js'
+export { findUnexplainedMiss } from './unexplained-miss.js'

@@ -1,4 +1,4 @@
-/** An inherited planted bug counts as harmless only if it keeps the contract, and its property could still have caught it. */
+/** An inherited planted bug counts as harmless only if it keeps the contract, and the check could still have caught it. */
 import { isSafety } from '../../../kernel/base/property-kinds/index.js'
 import { propertiesFor } from '../../../properties/index.js'
 import { expectationAt } from '../../loading/targets.js'

@@ -115,6 +115,31 @@ test(
   LONG.testMs,
 )
 
+const MODEL = 'models/two-phase-commit/model.ts'
+const COMMENT = [MODEL, 'import ', '// A comment.\nimport ']
+
+test.each([
+  ['has no crashes', 'decision-not-logged', [[MODEL, ', crash: 1, restart: 1 }', ' }']], 'higher budget of crash'],
+  [
+    'has lost the bug',
+    'decision-not-logged',
+    [COMMENT, ['models/two-phase-commit/variants.ts', "durable: ['op']", "durable: ['op', 'decision']"]],
+    'no step differed from the correct original',
+  ],
+] as const)(
+  'an inherited bug is not called harmless if the copy %s',
+  async (_, bug, edits, reason) => {
+    const cwd = createProject(PAGE)
+    await quickly('init copy --from two-phase-commit', { cwd })
+    for (const [file, from, to] of edits) replaceIn(join(cwd, 'copy', file), from, to)
+    const command = `check copy/two-phase-commit.check.ts/${bug} --expected --runs 100 --workers 1`
+    const { code, stdout } = await faultline(command, { cwd, ...LONG })
+    expect(flowed(stdout)).toContain(reason)
+    expect(code).toBe(2)
+  },
+  LONG.testMs,
+)
+
 test(
   'lemmas of a copy that read a missing field are violated, directly or through an observer, and the contract is checked',
   async () => {

@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest'
+import { vocabularyOf } from '../../../kernel/index.js'
+import { impatientParticipant, twoPhaseCommit } from '../../../models/two-phase-commit/index.js'
+import { catalogue } from '../../../properties/index.js'
+import { findUnexplainedMiss } from './unexplained-miss.js'
+
+const original = catalogue.find(({ protocol }) => protocol.name === 'two-phase-commit')!
+const { next, variant } = vocabularyOf(twoPhaseCommit)
+
+const missOf = (protocol: typeof twoPhaseCommit, faults = {}) =>
+  findUnexplainedMiss({ protocol, options: { config: 'willing', faults }, seed: 1, depth: 200 }, original, () => false)
+
+const waiting = variant(twoPhaseCommit, 'impatient-participant', {
+  participant: { timeout: { decision: (state) => next(state) } },
+})
+
+test('a step that neither original takes may have made the bug harmless', () => {
+  expect(missOf(waiting)).toBeUndefined()
+  expect(missOf(waiting, { loss: 2 })).toBeUndefined()
+})
+
+test('a lower budget is named, although a step differs', () => {
+  expect(missOf(waiting, { timeout: 1 })).toContain('higher budget of timeout')
+})
+
+test('the steps of either original do not explain a miss', () => {
+  expect(missOf(impatientParticipant)).toContain('from the original with this bug')
+  expect(missOf({ ...twoPhaseCommit, variant: 'impatient-participant' })).toContain('from the correct original')
+})

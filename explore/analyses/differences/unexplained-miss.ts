@@ -1,0 +1,59 @@
+/**
+ * Only a change of behaviour can make a planted bug harmless. If an edited copy misses an inherited bug without one, then the
+ * test has become weaker, and the design no stronger.
+ */
+import { BUDGETS } from '../../../kernel/base/events/index.js'
+import { type AnyProtocol, modelKind, System, type SystemOptions } from '../../../kernel/index.js'
+import type { Suite } from '../../../properties/index.js'
+import { judgedSteps } from '../../judging/coverage/index.js'
+import { Sampler } from '../../random/sample/sampler.js'
+import { DifferenceFinder } from './difference-finder.js'
+
+/** The copy with its planted bug, and the runs in which to look for a difference. */
+interface MissedBug {
+  readonly protocol: AnyProtocol
+  readonly options: SystemOptions
+  readonly seed: number
+  readonly depth: number
+}
+
+const RUNS = 1_000
+const BATCH_RUNS = 50
+
+/** Returns the reason why the copy's edit cannot be what keeps the bug from being caught, if there is one. */
+export function findUnexplainedMiss(missed: MissedBug, original: Suite, shouldStop: () => boolean): string | undefined {
+  // The steps of plain machines cannot be compared.
+  if (!modelKind(missed.protocol).hasNetwork) return undefined
+  const bug = original.variants.find(({ protocol }) => protocol.variant === missed.protocol.variant)!
+  const own = new System(missed.protocol, missed.options).cluster.budgets
+  const inherited = new System(bug.protocol, { config: bug.config }).cluster.budgets
+  const lowered = BUDGETS.filter((name) => own[name] < inherited[name])
+  if (lowered.length > 0)
+    return `the original catches this bug with a higher budget of ${lowered.join(', ')}; restore that, or remove the bug from variants`
+  if (takesOnlyStepsOf(original.protocol, missed, shouldStop))
+    return 'with this bug, no step differed from the correct original; repair the bug or its configuration, or remove it from variants'
+  if (takesOnlyStepsOf(bug.protocol, missed, shouldStop))
+    return 'no step differed from the original with this bug, so the check may have become weaker; repair it, or remove the bug from variants'
+  return undefined
+}
+
+/** False after a stop. */
+function takesOnlyStepsOf(
+  base: AnyProtocol,
+  { protocol, options, seed, depth }: MissedBug,
+  shouldStop: () => boolean,
+): boolean {
+  const sampler = new Sampler(protocol, [], options)
+  const finder = new DifferenceFinder(protocol, base, { shouldStop, comparesAll: false })
+  const outer = judgedSteps.listener
+  judgedSteps.listener = finder
+  try {
+    for (let start = 0; start < RUNS; start += BATCH_RUNS) {
+      sampler.batch({ seed, start, count: BATCH_RUNS, depth, open: [] }, shouldStop)
+      if (finder.finish().differing.length > 0 || shouldStop()) return false
+    }
+    return true
+  } finally {
+    judgedSteps.listener = outer
+  }
+}
