@@ -1,7 +1,6 @@
 /** What a predicate reads in the last state of a run, and when each of those values last changed. */
 
 import { is } from 'immutable'
-import type { HistoryEvent } from '../../../checkers/history/index.js'
 import { isRecord } from '../../../kernel/base/index.js'
 import type { KindJudgedOn } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyView, canonicalText, type Json, type Run, systemKind, toJson, viewOf } from '../../../kernel/index.js'
@@ -9,8 +8,8 @@ import { MACHINE_NODE, machineOf, packedStateOf } from '../../../kernel/machine-
 import type { AnyProperty } from '../../../properties/index.js'
 import { ofMachine } from '../../../properties/internal.js'
 import type { ExplanationSentence, SentencePart } from '../../../traces/explanation/index.js'
-import { widthOf } from '../../../traces/render/index.js'
-import { comparedValueWords, NIL_TEXT, valueWords, WidthLimit } from '../../../traces/render/words/index.js'
+import { comparedValueWords } from '../../../traces/render/words/index.js'
+import { focusOf, isListSource, listWords } from './list-reads.js'
 import { machineValuesRead } from './machine-values.js'
 import { type ReadDepth, recordFieldsRead, type StateRead, trackReads } from './tracked-reads.js'
 import { lastChange, mergeText, type ValueRead } from './value-sentences.js'
@@ -43,20 +42,21 @@ function entriesRead(run: Run, property: PredicateProperty): ValueRead[] {
     const alike = others.filter((each) => pathOf(each) === pathOf(read))
     return (alike.length > 0 ? alike : others).map((each) => each.value(last))
   }
-  return reads.map((read) => ({
-    describe: (width) => {
-      const value = describeValue(
-        read,
-        read.value(last),
-        comparedWith(read),
-        hiddenFieldsOf(run, read.name),
-        width,
-        fields,
-      )
-      return `${read.name} ${read.source === 'isUp' ? 'is' : '='} ${value}`
-    },
-    since: lastChangeIn(run, read),
-  }))
+  const describerOf = (read: StateRead): ((width: number) => string) => {
+    const { source, name } = read
+    if (!isListSource(source))
+      return (width) =>
+        describeValue(read, read.value(last), comparedWith(read), hiddenFieldsOf(run, name), width, fields)
+    const focus = focusOf(last, source, property.holds, fields)
+    return (width) => listWords(source, last[source], width, focus)
+  }
+  return reads.map((read) => {
+    const describe = describerOf(read)
+    return {
+      describe: (width) => `${read.name} ${read.source === 'isUp' ? 'is' : '='} ${describe(width)}`,
+      since: lastChangeIn(run, read),
+    }
+  })
 }
 
 /** A value that a step property read, before and after the step. */
@@ -114,35 +114,13 @@ function describeValue(
   readFields?: ReadonlySet<string>,
 ): string {
   if (source === 'isUp') return value ? 'up' : 'down'
-  if (source === 'history') return listTail((value as AnyView['history']).map(describeEvent), width)
-  if (source === 'inFlight') {
-    const messages = (value as AnyView['inFlight']).map(
-      ({ from, to, message }) => `${from}→${to} ${valueWords(toJson(message), new WidthLimit(width / 2))}`,
-    )
-    return listTail(messages, width)
-  }
+  if (isListSource(source)) return listWords(source, value as AnyView[typeof source], width)
   const shown = (each: unknown): Json => {
     const json = toJson(each ?? null)
     if (hidden.length === 0 || !isRecord(json)) return json
     return Object.fromEntries(Object.entries(json).filter(([field]) => !hidden.includes(field)))
   }
   return comparedValueWords(shown(value), others.map(shown), width, readFields)
-}
-
-const ARGUMENT_WIDTH_MAX = 24
-
-/** Formats `ok write(x, 1)`. */
-function describeEvent({ type, f, key, value }: HistoryEvent): string {
-  const given = [key, value].filter((each) => each !== undefined && (each !== null || type === 'ok'))
-  const words = given.map((each) => valueWords(each as Json, new WidthLimit(ARGUMENT_WIDTH_MAX), NIL_TEXT))
-  return `${type} ${f}${words.length === 0 ? '' : `(${words.join(', ')})`}`
-}
-
-/** Formats as many of the last items as fit, and at least one. */
-function listTail(items: readonly string[], width: number): string {
-  let first = Math.max(0, items.length - 1)
-  while (first > 0 && widthOf(items.slice(first - 1).join(', ')) <= width) first -= 1
-  return `[${[...(first === 0 ? [] : [`… ${first} more`]), ...items.slice(first)].join(', ')}]`
 }
 
 /**
@@ -167,7 +145,7 @@ export function lastChanges(run: Run, reader: Reader): ExplanationSentence[] {
 
 function lastChangeIn({ system, states, length }: Run, { source, value }: StateRead): number {
   // These two are plain arrays, which `is` compares by identity.
-  const isArray = source === 'history' || source === 'inFlight'
+  const isArray = isListSource(source)
   const valueAfter = (step: number): unknown => {
     const found = value(viewOf(system, states[step]!))
     return isArray ? canonicalText(toJson(found)) : found

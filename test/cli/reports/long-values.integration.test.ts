@@ -106,3 +106,31 @@ test('a value that is shown whole hides its secret', async () => {
   expect(report).toContain('"state":"old"')
   expect(report).not.toContain('Qx7')
 })
+
+const accountsWith = (property: string): string => `import { always, suite, vocabulary } from 'faultline'
+import { Record } from 'immutable'
+const { role, next, send, complete, protocol } = vocabulary()
+const account = (balance) => ({ tenant: 'acme-corporation', region: 'eu-west-1', owner: 'somebody', balance })
+const bank = role({
+  init: () => Record({ n: 0 })(),
+  invoke: {
+    get: (state, { id }) => {
+      const found = account([10, -1, 20, 30][state.n])
+      return next(state.set('n', state.n + 1), complete(id, found), send('audit', { type: 'log', account: found }))
+    },
+  },
+})
+const audit = role({ init: () => Record({})(), receive: { log: (state) => next(state) } })
+const workload = () => [Array(4).fill({ f: 'get' })]
+const accounts = protocol({ name: 'accounts', roles: { bank, audit }, cluster: () => ({ bank: 1, audit: 1 }), configs: { one: {} }, workload })
+export const checks = suite(accounts, [always('p', ({ nodes, history, inFlight }) => nodes.bank[0].n < 4 || ${property})])`
+
+test.each([
+  ['history', "history.every(({ type, value }) => type !== 'ok' || value.balance >= 0)"],
+  ['inFlight', 'inFlight.every(({ message }) => message.account.balance >= 0)'],
+])('a shortened %s keeps the item and the field that decide', async (name, property) => {
+  const { code, stdout, stderr } = await quickly(`check ${fileWith(accountsWith(property), 'accounts.ts')} --quick`)
+  expect(code, stderr).toBe(1)
+  const [list] = new RegExp(`${name} = \\[.*?\\(since`, 's').exec(stdout)!
+  expect(list).toMatch(/balance -1.*… \d more/s)
+})

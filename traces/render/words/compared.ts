@@ -21,9 +21,10 @@ export function comparedValueWords(
   others: readonly Json[],
   width: number,
   readFields?: ReadonlySet<string>,
+  absentText?: string,
 ): string {
   const shorten = (each: Json): string =>
-    contrastedValueWords(each, [value, ...others], new WidthLimit(width), readFields)
+    contrastedValueWords(each, [value, ...others], new WidthLimit(width), readFields, absentText)
   const text = shorten(value)
   if (!text.includes('…')) return text
   const alike = others

@@ -38,10 +38,11 @@ export function contrastedValueWords(
   others: readonly Json[],
   limit: WidthLimit,
   readFields?: ReadonlySet<string>,
+  absentText = ABSENT_TEXT,
 ): string {
-  const part = partOf(value, ABSENT_TEXT)
+  const part = partOf(value, absentText)
   if (readFields !== undefined) weighFields(part, readFields)
-  for (const other of others) weighDifferences(part, partOf(other, ABSENT_TEXT))
+  for (const other of others) weighDifferences(part, partOf(other, absentText))
   return fittedText(part, limit)
 }
 
