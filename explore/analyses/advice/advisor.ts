@@ -5,7 +5,7 @@ import { expectationIn, requiredOutcome } from '../../../properties/internal.js'
 import { isInheritedByChangedCode, originalOfCopy } from '../../../properties/kinds/origin/index.js'
 import type { Trace } from '../../../traces/index.js'
 import type { Rechecker } from './recheck.js'
-import type { RejectedRemedy, RemedyAdvice } from './result.js'
+import type { RejectedRemedy, RemedyAdvice, VerifiedRemedy } from './result.js'
 import { diffConfig } from './scenario.js'
 import { formatFix, formatRejections } from './text.js'
 
@@ -46,12 +46,20 @@ function tryRemedies(rechecker: Rechecker, property: AnyProperty, trace: Trace):
   // Remedies that the suite expects to fail come last, which usually saves their recheck.
   const rank = (remedy: object): number => Number(rechecker.isDeclaredRefuted(property, remedy))
   const rejected: RejectedRemedy[] = []
+  const isPredicted = (remedy: object): boolean => rechecker.expectationWith(property, remedy) === 'holds'
+  let fix: VerifiedRemedy | undefined
   for (const remedy of listRemedies(property, config).sort((a, b) => rank(a) - rank(b))) {
+    if (fix !== undefined && !isPredicted(remedy)) continue
     const result = rechecker.recheck(property, trace, remedy)
-    if ('bound' in result)
-      return { status: 'fix', text: formatFix(suite, config, result, trace.steps.length), remedy: result, rejected }
-    rejected.push(result)
+    if (!('bound' in result)) {
+      rejected.push(result)
+      continue
+    }
+    fix = result
+    if (!budget.prefersPredicted || result.bound.complete || isPredicted(remedy)) break
   }
+  if (fix !== undefined)
+    return { status: 'fix', text: formatFix(suite, config, fix, trace.steps.length), remedy: fix, rejected }
   const tried = formatRejections(suite, config, rejected)
   const isInconclusive = rejected.some(({ outcome }) => outcome === 'inconclusive')
   if (isInconclusive || rejected.some(({ outcome }) => outcome === 'invalid')) {

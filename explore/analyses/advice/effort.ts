@@ -15,6 +15,8 @@ export interface RecheckBudget {
   readonly steps: number
   /** State limit of any search. It bounds the time and memory that advice can take. */
   readonly statesMax: number
+  /** Set if the runs are too few to rely on. A remedy that the suite expects to work then outranks one that only they support. */
+  readonly prefersPredicted?: true
   /** What to tell the user if a recheck is inconclusive. */
   readonly hint?: string
 }
@@ -33,5 +35,6 @@ export const QUICK_RECHECK: RecheckBudget = {
   confirming: { runs: 500, states: 2_000 },
   steps: 5_000,
   statesMax: 20_000,
+  prefersPredicted: true,
   hint: 'Without --bail and --quick, the recheck goes further.',
 }

@@ -98,10 +98,15 @@ export class Rechecker {
 
   /** Whether the suite itself declares the property refuted in the patched configuration. */
   isDeclaredRefuted(property: AnyProperty, remedy: object): boolean {
+    return this.expectationWith(property, remedy) === 'refuted'
+  }
+
+  /** What the suite expects in the patched configuration, or `undefined` if it says nothing, or the patch is invalid. */
+  expectationWith(property: AnyProperty, remedy: object): Expectation | undefined {
     try {
-      return this.#expectation(property, this.#patch(remedy)) === 'refuted'
+      return this.#expectation(property, this.#patch(remedy))
     } catch (error) {
-      if (error instanceof ModelError) return false
+      if (error instanceof ModelError) return undefined
       throw error
     }
   }
