@@ -9,7 +9,7 @@ import { currentEnvironment } from '../platform/environment.js'
 import { relativeTo } from '../platform/file-names.js'
 import { contractFirst, isHarmlessBug, type RunSummary } from '../summary/index.js'
 import { breaksContract } from './bail.js'
-import { isCutByViolation, isTargetProved } from './proof.js'
+import { isCutByViolation, isLevelCutShort, isTargetProved } from './proof.js'
 import { type CheckContext, plannedRuns } from './report-context.js'
 import type { BeyondBoundsOutput, CheckOutput, CounterexampleOutput, TargetOutput } from './result.js'
 import { checkAssumptions, checkEvidence } from './summary.js'
@@ -63,7 +63,7 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
   const ranked = breaksContract(properties) ? properties.toSorted(contractFirst) : properties
   // For a planted bug, prefer the property that must catch it.
   const names = [...(target.caughtBy === null ? [] : [target.caughtBy]), ...ranked.map(({ name }) => name)]
-  const strongest = strongestHolding(properties)
+  const strongest = isLevelCutShort(outcome) ? undefined : strongestHolding(properties)
   const { limits: proofLimits } = checkEvidence(outcome)
   const first = names.map(counterexampleOf).find((found) => found !== undefined)
   const modelFile = context.checkFiles && relativeTo('.', target.reference.file)

@@ -79,10 +79,9 @@ function hasViolationEndedSearches({ properties, target, isCutByOtherConfig }: T
   return isCutByOtherConfig === true || properties.some((each) => !isScript(each) && endsSearches(each))
 }
 
+export const isLevelCutShort = (outcome: TargetOutcome): boolean =>
+  levelsAmong(outcome.properties).some((each) => isPassCutShort(outcome, each))
+
 /** The strongest levels that passed. There is no answer if the check of one of them was cut short. */
-export function strongestPassed(outcome: TargetOutcome): Strongest | undefined {
-  const { properties } = outcome
-  return levelsAmong(properties).some((each) => isPassCutShort(outcome, each))
-    ? undefined
-    : strongestDecided(properties)
-}
+export const strongestPassed = (outcome: TargetOutcome): Strongest | undefined =>
+  isLevelCutShort(outcome) ? undefined : strongestDecided(outcome.properties)

@@ -125,9 +125,9 @@ export interface TargetOutput {
   }
   /** The coverage-guided search that follows `search`. Absent if it is disabled. */
   readonly guided?: GuidedOutput
-  /** The strongest isolation levels that no run violated. */
+  /** The strongest isolation levels that no run violated. Absent if the check of a level was cut short. */
   readonly strongestIsolation?: readonly string[]
-  /** The strongest consistency levels that no run violated. */
+  /** The strongest consistency levels that no run violated. Absent if the check of a level was cut short. */
   readonly strongestConsistency?: readonly string[]
   /** The liveness properties, whose verdicts come from a search and not from the runs. */
   readonly notSampled?: readonly Pick<PropertyVerdict, 'name' | 'kind'>[]
