@@ -1,4 +1,6 @@
 /** What people call the seven main families. Each name stands for the family's main protocol. */
+import { findTypo } from '../../kernel/base/index.js'
+import { UsageError, unknownName } from '../platform/errors.js'
 
 /**
  * A name belongs here only if the protocol's first configuration is what it promises. `abd` does not: the first
@@ -25,3 +27,14 @@ export const protocolUsuallyCalled = (name: string): string | undefined =>
 /** Turns `2PC/impatient-participant` into `two-phase-commit/impatient-participant`, and leaves other words as they are. */
 export const withCatalogueName = (word: string): string =>
   word.replace(/^[^/]+/, (name) => protocolUsuallyCalled(name) ?? name)
+
+/** The error for a name that the catalogue lacks. Unless it is a misspelling, a family's name in it decides, as in `saga-pattern`. */
+export function unknownShippedProtocol(name: string, known: readonly string[]): UsageError {
+  const isMisspelt = findTypo(name, known) !== undefined
+  const family = name
+    .split(/[\s_-]/)
+    .map(protocolUsuallyCalled)
+    .find(Boolean)
+  if (isMisspelt || family === undefined) return unknownName('protocol', name, known, { listedBy: 'faultline list' })
+  return new UsageError(`no protocol '${name}': did you mean ${family}? (faultline list shows all)`)
+}

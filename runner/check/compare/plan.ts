@@ -124,7 +124,8 @@ async function resolveSides(base: string, against: string, modelFile: string | u
   const inFile = parseModelSpecifier(base)
   if (inFile && file !== null)
     throw new UsageError(`expected the name of a protocol in ${modelFile} (--model-file), got the file ${base}`)
-  const side = inFile ? await fromFile(inFile.file, inFile.name) : findSide(file, await suitesOf(file), base)
+  const name = file === null ? withCatalogueName(base) : base
+  const side = inFile ? await fromFile(inFile.file, inFile.name) : findSide(file, await suitesOf(file), name)
   return withVariant(side, against)
 }
 
