@@ -94,8 +94,8 @@ function packageJson(name: string, starter: ProjectTemplate, manifest: Manifest,
   const versions = { ...manifest.dependencies, ...manifest.devDependencies }
   const withVersions = (names: readonly string[]) => Object.fromEntries(names.map((each) => [each, versions[each]]))
   // Some slips make a property pass, and only the type checker finds them. Without `--expected`, a planted
-  // bug that is no longer caught would not fail the check.
-  const check = `tsc && faultline check ${starter.checkTarget} --expected`
+  // bug that is no longer caught would not fail the check. The folder also covers the suites that are added later.
+  const check = 'tsc && faultline check . --expected'
   return {
     name,
     version: '0.0.0',

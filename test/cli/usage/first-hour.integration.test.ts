@@ -12,10 +12,15 @@ test('the usual name of a family works in every command that takes a protocol', 
     ['exhaust sink', /^idempotent-sink · orders/],
     ['check 2PC/impatient-participant --quick', /two-phase-commit\/impatient-participant/],
     ['check two-phase-commit/impatient-participant --against 2pc --runs 20', /two-phase-commit/],
+    ['check 2pc --against impatient-participant --runs 20', /two-phase-commit/],
     ['init copy --from crdt', /crdt-state\.check\.ts --expected/],
   ] as const)
     expect((await quickly(command, { cwd })).stdout, command).toMatch(expected)
   await expectRefused('systems saga', /faultline check order-saga/)
+  await expectRefused('list lww-register', /did you mean multi-leader\?/)
+  await expectRefused('check quorum-replication', /did you mean quorum-store\?/)
+  await expectRefused('init other --from saga-pattern', /did you mean order-saga\?/)
+  await expectRefused('check raft-leas', /did you mean raft-lease\?/)
 })
 
 test('a folder with such a name is never taken for the shipped model', async () => {
@@ -51,7 +56,7 @@ test('the starter is a project, whose CI fails once its planted bug is no longer
 /** A process loads each model once, so an edit needs another path. */
 function copyOf(project: string): string {
   const copy = folder()
-  writeFileSync(join(copy, 'model.ts'), readFileSync(join(project, 'model.ts')))
+  for (const file of ['model.ts', 'model.check.ts']) writeFileSync(join(copy, file), readFileSync(join(project, file)))
   return copy
 }
 
@@ -60,6 +65,21 @@ test('a report names each violation and each expectation once', async () => {
   for (const text of ['sequential', 'one read may return']) expect(flowed(stdout).split(text), text).toHaveLength(2)
   expect(stdout).toContain('✗ 4 violated, as expected: monotonic-reads, causal, sequential, linearizable')
   expect(stdout).not.toContain("write '', value ∅}, stored")
+})
+
+test('a quick check does not advise a setting that only its few runs support', async () => {
+  const { stdout } = await quickly('check quorum-store --config weak --property writes-follow-reads --quick', {
+    cwd: folder(),
+  })
+  expect(flowed(stdout)).toMatch(/Fix: Set [^.]*reads=write-back/)
+})
+
+test('JSON names no strongest level if the check of one was cut short', async () => {
+  const targetOf = async (command: string) =>
+    JSON.parse((await quickly(`${command} --quick --json`, { cwd: folder() })).stdout).targets[0]
+  const cut = await targetOf('check quorum-store/no-write-back')
+  expect([cut.endedByViolation, cut.strongestConsistency]).toEqual([true, undefined])
+  expect((await targetOf('check quorum-store --config abd')).strongestConsistency).toEqual(['linearizable'])
 })
 
 test('the page of a planted bug has one name for each property, and says which were cut short', async () => {

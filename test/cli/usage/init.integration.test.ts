@@ -67,8 +67,8 @@ test('--async creates the async starter, and names its files in the next steps',
   const own = ['booking.check.ts', 'booking.test.ts', 'booking.ts', 'roles.ts']
   expect(Object.keys(files)).toEqual([...FILES.filter((name) => !name.startsWith('model.')), ...own].sort())
   expect(JSON.parse(files['package.json']!).scripts).toMatchObject({
-    check: 'tsc && faultline check booking.check.ts --expected --quick',
-    'check:ci': 'tsc && faultline check booking.check.ts --expected',
+    check: 'tsc && faultline check . --expected --quick',
+    'check:ci': 'tsc && faultline check . --expected',
   })
   expect(stdout).toContain('  npx faultline check booking.check.ts ')
   expect(stdout).toContain('which line of booking.ts to change')
