@@ -11,7 +11,7 @@ type Item = AnyView[ListSource][number]
 
 /** What a predicate needs of a list. */
 interface ListFocus {
-  /** The positions of items without which its answer changes. Empty if it turns on what the list lacks, or on many items. */
+  /** The positions of the few items that decide its answer. Empty if it turns on what the list lacks, or on many items. */
   readonly positions: readonly number[]
   /** The names of the fields that it reads, at any depth. */
   readonly fields: ReadonlySet<string>
@@ -41,7 +41,14 @@ export function focusOf(
     }
   }
   const fields = new Set(recordFields)
-  answerFor(items.map((item) => recordingReads(item, fields)))
+  const opened = new Set<number>()
+  const onRead = (at: number) => (field: string) => {
+    opened.add(at)
+    fields.add(field)
+  }
+  answerFor(items.map((item, at) => recordingReads(item, onRead(at))))
+  // Removing items would mislead a predicate that picks them by position.
+  if (opened.size > 0 && opened.size <= DECIDING_MAX) return { positions: [...opened], fields }
   if (items.length > LENGTH_MAX) return { positions: [], fields }
   const answer = answerFor(items)
   let positions = items.map((_, at) => at)
@@ -53,12 +60,12 @@ export function focusOf(
 }
 
 /** Proxies a copy, because a proxy of a frozen object cannot return other values for its fields. */
-function recordingReads<Value>(value: Value, fields: Set<string>): Value {
-  if (Array.isArray(value)) return value.map((each) => recordingReads(each, fields)) as Value
+function recordingReads<Value>(value: Value, onRead: (field: string) => void): Value {
+  if (Array.isArray(value)) return value.map((each) => recordingReads(each, onRead)) as Value
   if (typeof value !== 'object' || value === null || !hasPlainPrototype(value)) return value
   const get = (target: object, field: string | symbol): unknown => {
-    if (typeof field === 'string') fields.add(field)
-    return recordingReads(Reflect.get(target, field), fields)
+    if (typeof field === 'string') onRead(field)
+    return recordingReads(Reflect.get(target, field), onRead)
   }
   return new Proxy({ ...value }, { get }) as Value
 }
@@ -69,8 +76,12 @@ export function listWords(source: ListSource, items: readonly Item[], width: num
   const absentText = source === 'history' ? NIL_TEXT : undefined
   const texts = items.map((item, at) => {
     const others = focus.positions.includes(at) ? deciding : []
-    const words = (value: Json, widthMax: number): string =>
-      comparedValueWords(value, others, widthMax, focus.fields, absentText)
+    // A contrast ranks every field that differs above those that were read, so it is the last resort.
+    const words = (value: Json, widthMax: number): string => {
+      const alone = (each: Json): string => comparedValueWords(each, [], widthMax, focus.fields, absentText)
+      const alike = others.filter((other) => alone(other) === alone(value))
+      return comparedValueWords(value, alike, widthMax, focus.fields, absentText)
+    }
     return source === 'history'
       ? eventWords(item as HistoryEvent, words)
       : envelopeWords(item as AnyView['inFlight'][number], (message) => words(message, width / 2))

@@ -127,6 +127,7 @@ export const checks = suite(accounts, [always('p', ({ nodes, history, inFlight }
 
 test.each([
   ['history', "history.every(({ type, value }) => type !== 'ok' || value.balance >= 0)"],
+  ['history', 'history[3].value.balance === history[1].value.balance'],
   ['inFlight', 'inFlight.every(({ message }) => message.account.balance >= 0)'],
 ])('a shortened %s keeps the item and the field that decide', async (name, property) => {
   const { code, stdout, stderr } = await quickly(`check ${fileWith(accountsWith(property), 'accounts.ts')} --quick`)
