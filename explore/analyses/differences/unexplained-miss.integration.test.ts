@@ -20,7 +20,21 @@ test('a step that neither original takes may have made the bug harmless', () => 
 })
 
 test('a lower budget is named, although a step differs', () => {
-  expect(missOf(waiting, { timeout: 1 })).toContain('higher budget of timeout')
+  expect(missOf(waiting, { timeout: 1 })).toContain('a lower budget of timeout')
+})
+
+const withSettings = (settings: object) => ({ ...waiting, definition: { ...waiting.definition, ...settings } })
+
+test.each([
+  ['FIFO links', { network: { order: 'fifo' } }],
+  ['fewer nodes of participant', { cluster: () => ({ coordinator: 1, participant: 1 }) }],
+  ['fewer operations and fewer clients', { workload: () => [] }],
+])('so is a scenario with %s', (text, settings) => {
+  expect(missOf(withSettings(settings))).toContain(`with ${text};`)
+})
+
+test('a harsher scenario is no objection', () => {
+  expect(missOf(withSettings({ cluster: () => ({ coordinator: 1, participant: 3 }) }))).toBeUndefined()
 })
 
 test('the steps of either original do not explain a miss', () => {

@@ -2,12 +2,13 @@
  * Only a change of behaviour can make a planted bug harmless. If an edited copy misses an inherited bug without one, then the
  * test has become weaker, and the design no stronger.
  */
-import { BUDGETS } from '../../../kernel/base/events/index.js'
+import { listText } from '../../../kernel/base/index.js'
 import { type AnyProtocol, modelKind, System, type SystemOptions } from '../../../kernel/index.js'
 import type { Suite } from '../../../properties/index.js'
 import { judgedSteps } from '../../judging/coverage/index.js'
 import { Sampler } from '../../random/sample/sampler.js'
 import { DifferenceFinder } from './difference-finder.js'
+import { listRelaxations } from './milder-scenario.js'
 
 /** The copy with its planted bug, and the runs in which to look for a difference. */
 interface MissedBug {
@@ -25,11 +26,10 @@ export function findUnexplainedMiss(missed: MissedBug, original: Suite, shouldSt
   // The steps of plain machines cannot be compared.
   if (!modelKind(missed.protocol).hasNetwork) return undefined
   const bug = original.variants.find(({ protocol }) => protocol.variant === missed.protocol.variant)!
-  const own = new System(missed.protocol, missed.options).cluster.budgets
-  const inherited = new System(bug.protocol, { config: bug.config }).cluster.budgets
-  const lowered = BUDGETS.filter((name) => own[name] < inherited[name])
-  if (lowered.length > 0)
-    return `the original catches this bug with a higher budget of ${lowered.join(', ')}; restore that, or remove the bug from variants`
+  const { cluster } = new System(missed.protocol, missed.options)
+  const relaxations = listRelaxations(cluster, new System(bug.protocol, { config: bug.config }).cluster)
+  if (relaxations.length > 0)
+    return `this check is milder than the original's, with ${listText(relaxations, 'and')}; undo that, or remove the bug from variants`
   if (takesOnlyStepsOf(original.protocol, missed, shouldStop))
     return 'with this bug, no step differed from the correct original; repair the bug or its configuration, or remove it from variants'
   if (takesOnlyStepsOf(bug.protocol, missed, shouldStop))

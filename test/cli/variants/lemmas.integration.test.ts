@@ -119,7 +119,13 @@ const MODEL = 'models/two-phase-commit/model.ts'
 const COMMENT = [MODEL, 'import ', '// A comment.\nimport ']
 
 test.each([
-  ['has no crashes', 'decision-not-logged', [[MODEL, ', crash: 1, restart: 1 }', ' }']], 'higher budget of crash'],
+  ['has no crashes', 'decision-not-logged', [[MODEL, ', crash: 1, restart: 1 }', ' }']], 'a lower budget of crash'],
+  [
+    'has a coordinator that never fails',
+    'decision-not-logged',
+    [[MODEL, 'const coordinator = role({', '$& reliable: true,']],
+    'a reliable coordinator',
+  ],
   [
     'has lost the bug',
     'decision-not-logged',
