@@ -8,7 +8,7 @@ import { loadWireTarget, type WireTarget } from '../loading/wire-target.js'
 
 interface UncaughtBugJob {
   readonly type: 'uncaughtBug'
-  /** The planted bug, with the properties of the contract that hold without it. */
+  /** The planted bug, with the safety properties of the contract that hold without it, and its own if that is one. */
   readonly target: WireTarget
   readonly caughtBy: string
   readonly seed: number
@@ -25,7 +25,7 @@ declare module '../workers/messages.js' {
   }
 }
 
-/** These runs are separate from those of the check, which may judge only the property that should catch the bug. */
+/** These runs are separate from those of the check, which may be few, and judge only the bug's own property. */
 const RUNS = 1_000
 const BATCH_RUNS = 50
 
@@ -38,6 +38,8 @@ export async function answerUncaughtBug(
   const open = target.properties
   for (let start = 0; start < RUNS && open.length > 0 && !shouldStop(); start += BATCH_RUNS) {
     const { findings } = sampler.batch({ seed, start, count: BATCH_RUNS, depth, open, until: open }, shouldStop)
+    if (findings.some(({ property, run }) => property === caughtBy && run !== undefined))
+      return 'further runs catch this bug; check it with more runs'
     const harmed = findings.find(({ run }) => run !== undefined) ?? findings.find(({ stall }) => stall !== undefined)
     if (harmed === undefined) continue
     const harm = `${harmed.run === undefined ? 'stalls' : 'violates'} '${findTitle(suite.properties, harmed.property)}'`

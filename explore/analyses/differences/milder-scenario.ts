@@ -22,15 +22,24 @@ export function listRelaxations(own: Cluster, original: Cluster): string[] {
 const partitionShapesOf = ({ protocol }: Cluster): readonly string[] =>
   protocol.definition.network?.partitions ?? ['split']
 
+/** The roles that only one side has may have been renamed, so they are compared together. */
 function ofRoles(own: Cluster, original: Cluster): (string | false)[] {
-  return [...new Set(original.nodes.map(({ role }) => role))].flatMap((role) => {
-    const [now, before] = [own, original].map(({ nodes }) => nodes.filter((node) => node.role === role))
-    return [
-      now!.length < before!.length && `fewer nodes of ${role}`,
-      now![0]?.definition.reliable === true && before![0]!.definition.reliable !== true && `a reliable ${role}`,
-    ]
-  })
+  const has = ({ protocol }: Cluster, role: string): boolean => Object.hasOwn(protocol.definition.roles, role)
+  const roles = Object.keys(original.protocol.definition.roles)
+  const compare = (name: string, isMember: (role: string) => boolean): string | false => {
+    const now = own.nodes.filter(({ role }) => isMember(role))
+    const before = original.nodes.filter(({ role }) => isMember(role))
+    if (now.length < before.length) return `fewer nodes of ${name}`
+    return countFallible(now) < countFallible(before) && `a reliable ${name}`
+  }
+  const missing = roles.filter((role) => !has(own, role))
+  return [
+    ...roles.filter((name) => has(own, name)).map((name) => compare(name, (role) => role === name)),
+    compare(missing.join(' or '), (role) => !has(own, role) || !has(original, role)),
+  ]
 }
+
+const countFallible = (nodes: Cluster['nodes']): number => nodes.filter(({ definition }) => !definition.reliable).length
 
 function ofClock({ clock }: Cluster, { clock: original }: Cluster): (string | false)[] {
   if (clock === null || original === null) return []

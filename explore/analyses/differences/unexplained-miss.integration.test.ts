@@ -1,14 +1,15 @@
 import { expect, test } from 'vitest'
-import { vocabularyOf } from '../../../kernel/index.js'
+import { System, vocabularyOf } from '../../../kernel/index.js'
 import { impatientParticipant, twoPhaseCommit } from '../../../models/two-phase-commit/index.js'
 import { catalogue } from '../../../properties/index.js'
+import { listRelaxations } from './milder-scenario.js'
 import { findUnexplainedMiss } from './unexplained-miss.js'
 
 const original = catalogue.find(({ protocol }) => protocol.name === 'two-phase-commit')!
 const { next, variant } = vocabularyOf(twoPhaseCommit)
 
-const missOf = (protocol: typeof twoPhaseCommit, faults = {}) =>
-  findUnexplainedMiss({ protocol, options: { config: 'willing', faults }, seed: 1, depth: 200 }, original, () => false)
+const missOf = (protocol: typeof twoPhaseCommit, faults = {}, config = 'willing') =>
+  findUnexplainedMiss({ protocol, options: { config, faults }, seed: 1, depth: 200 }, original, () => false)
 
 const waiting = variant(twoPhaseCommit, 'impatient-participant', {
   participant: { timeout: { decision: (state) => next(state) } },
@@ -31,6 +32,26 @@ test.each([
   ['fewer operations and fewer clients', { workload: () => [] }],
 ])('so is a scenario with %s', (text, settings) => {
   expect(missOf(withSettings(settings))).toContain(`with ${text};`)
+})
+
+test('so is another configuration, unless the copy has renamed it', () => {
+  expect(missOf(waiting, {}, 'one-unwilling')).toContain('check it in willing')
+  const configs = { renamed: waiting.definition.configs.willing }
+  expect(missOf(withSettings({ configs }), {}, 'renamed')).toBeUndefined()
+})
+
+test('a renamed role is compared with the one that it replaces', () => {
+  const { cluster } = new System(twoPhaseCommit)
+  const { participant, ...others } = twoPhaseCommit.definition.roles
+  const renamed = (reliable: boolean) => ({
+    ...cluster,
+    protocol: withSettings({ roles: { ...others, voter: participant } }),
+    nodes: cluster.nodes.map((node) =>
+      node.role === 'participant' ? { ...node, role: 'voter', definition: { ...node.definition, reliable } } : node,
+    ),
+  })
+  expect(listRelaxations(renamed(false), cluster)).toEqual([])
+  expect(listRelaxations(renamed(true), cluster)).toEqual(['a reliable participant'])
 })
 
 test('a harsher scenario is no objection', () => {

@@ -30,6 +30,8 @@ export function findUnexplainedMiss(missed: MissedBug, original: Suite, shouldSt
   const relaxations = listRelaxations(cluster, new System(bug.protocol, { config: bug.config }).cluster)
   if (relaxations.length > 0)
     return `this check is milder than the original's, with ${listText(relaxations, 'and')}; undo that, or remove the bug from variants`
+  if (cluster.configName !== bug.config && Object.hasOwn(missed.protocol.definition.configs, bug.config))
+    return `the original catches this bug in another configuration; check it in ${bug.config}, or remove it from variants`
   if (takesOnlyStepsOf(original.protocol, missed, shouldStop))
     return 'with this bug, no step differed from the correct original; repair the bug or its configuration, or remove it from variants'
   if (takesOnlyStepsOf(bug.protocol, missed, shouldStop))

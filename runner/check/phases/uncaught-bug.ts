@@ -1,6 +1,8 @@
 /** An inherited planted bug counts as harmless only if it keeps the contract, and the check could still have caught it. */
+import { DEPTH_DEFAULT } from '../../../explore/index.js'
 import { isSafety } from '../../../kernel/base/property-kinds/index.js'
 import { propertiesFor } from '../../../properties/index.js'
+import { count } from '../../../traces/render/index.js'
 import { expectationAt } from '../../loading/targets.js'
 import { isHarmlessBug } from '../../summary/index.js'
 import { awaitJob } from '../../workers/deadline.js'
@@ -12,15 +14,19 @@ export const examineUncaughtBug: CheckPhase = {
     const { caughtBy } = target
     if (caughtBy === null || !isHarmlessBug(state.outcome())) return
     const properties = propertiesFor(target.suite, target.config)
-      .filter((each) => each.name !== caughtBy && !each.lemma && isSafety(each))
-      .filter((each) => expectationAt(target, each).type === 'holds')
+      .filter(isSafety)
+      .filter((each) => each.name === caughtBy || (!each.lemma && expectationAt(target, each).type === 'holds'))
       .map(({ name }) => name)
     const { seed, depth } = state.plan
+    const doubt = (reason: string): void => {
+      ledger.add({ type: 'unexercised', property: caughtBy, gap: { cause: 'vacuous', reason } })
+    }
+    if (depth < DEPTH_DEFAULT && !ledger.holdsEverywhere(caughtBy))
+      return doubt(`runs of ${count(depth, 'step')} may be too short for this bug; check it with the default depth`)
     const job = inputs.pool.run({ type: 'uncaughtBug', target: { ...wire, properties }, caughtBy, seed, depth })
     const result = await awaitJob(inputs.pool, job, inputs.stop)
     const stopped = 'lost' in result ? result.lost : inputs.stop.reason()
-    if ('answer' in result && result.answer !== null)
-      ledger.add({ type: 'unexercised', property: caughtBy, gap: { cause: 'vacuous', reason: result.answer } })
+    if ('answer' in result && result.answer !== null) doubt(result.answer)
     else if (stopped !== undefined) ledger.add({ type: 'stop', property: caughtBy, by: 'limit', reason: stopped })
   },
 }

@@ -146,6 +146,24 @@ test.each([
   LONG.testMs,
 )
 
+test.each([
+  ['--depth 6 --runs 200', 'runs of 6 steps may be too short'],
+  ['--runs 20', 'further runs catch this bug'],
+])(
+  'nor after a check with %s',
+  async (flags, reason) => {
+    const cwd = createProject(PAGE)
+    await quickly('init copy --from two-phase-commit', { cwd })
+    replaceIn(join(cwd, 'copy', MODEL), 'state.decision ?? decision', 'state.decision || decision')
+    const target = 'copy/two-phase-commit.check.ts/decision-not-logged'
+    const command = `check ${target} --expected ${flags} --states 0 --guided 0 --workers 1`
+    const { code, stdout } = await faultline(command, { cwd, ...LONG })
+    expect(flowed(stdout)).toContain(reason)
+    expect(code).toBe(2)
+  },
+  LONG.testMs,
+)
+
 test(
   'lemmas of a copy that read a missing field are violated, directly or through an observer, and the contract is checked',
   async () => {
