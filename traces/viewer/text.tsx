@@ -14,7 +14,7 @@ export function isolatedText(text: string) {
 const REPEATED_SPACES = /(?<=\S)( {2,})/
 
 /** A browser collapses repeated spaces, which may be all that tells two values apart. */
-function keepSpaces(text: string) {
+export function keepSpaces(text: string) {
   const parts = text.split(REPEATED_SPACES)
   if (parts.length === 1) return text
   return parts.map((part, i) =>

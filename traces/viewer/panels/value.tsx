@@ -3,6 +3,7 @@ import { useState } from 'preact/hooks'
 import type { Difference } from '../state/diff.js'
 import type { Tree } from '../state/tree.js'
 import { treePathWords, treeText } from '../state/words.js'
+import { keepSpaces } from '../text.js'
 
 const SHORT_MAX = 140
 const LONG_MAX = 20_000
@@ -13,7 +14,7 @@ export function ValueOutline({ tree }: { tree: Tree }) {
   const { text, isCut } = treeText(tree, isOpen ? LONG_MAX : SHORT_MAX)
   return (
     <span class="value">
-      <bdi>{text}</bdi>
+      <bdi>{keepSpaces(text)}</bdi>
       {(isCut || isOpen) && (
         <button type="button" class="more" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
           {isOpen ? 'less' : 'more'}
