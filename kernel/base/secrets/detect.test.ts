@@ -110,3 +110,7 @@ test('an environment variable needs only the name of a secret', () => {
   const env = { API_TOKEN: 'made-up1', DBPASS: 'made-up2', DSN: 'a:made-up3@tcp(db)/a', PWD: '/srv/app', BYPASS: 'a.b' }
   expect(secretsInEnvironment({ ...env, USE_TOKEN: 'true' })).toEqual(['made-up1', 'made-up2', 'made-up3'])
 })
+
+test.each([0, 399_990, 499_990, 10_000_000])('finds a secret after a quoted value of %i characters', (length) => {
+  expect(secretsInData(`note: '${'x'.repeat(length)}', token: '${KEY}'`)).toContain(KEY)
+})

@@ -58,8 +58,18 @@ function positionalCredentials(text: string): string[] {
   )
 }
 
+/** A pattern overflows the stack on a match of millions of characters. A secret with its name is shorter than the overlap. */
+const WINDOW = { length: 500_000, overlap: 100_000 }
+
 /** The secrets of quoted fields and connection strings, and the lines of private keys. */
 function secretsInText(text: string): string[] {
+  if (text.length <= WINDOW.length) return secretsInWindow(text)
+  const step = WINDOW.length - WINDOW.overlap
+  const starts = Array.from({ length: Math.ceil(text.length / step) }, (_, i) => i * step)
+  return starts.flatMap((start) => secretsInWindow(text.slice(start, start + WINDOW.length)))
+}
+
+function secretsInWindow(text: string): string[] {
   return [
     ...[...text.matchAll(NAMED_LITERAL)].flatMap(([, name, , literal]) => namedSecret(name!, literal!)),
     ...(text.includes('@') ? positionalCredentials(text) : []),
