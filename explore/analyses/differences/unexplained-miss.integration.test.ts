@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
 import { System, vocabularyOf } from '../../../kernel/index.js'
+import { eventOrder } from '../../../models/event-order/index.js'
 import { impatientParticipant, twoPhaseCommit } from '../../../models/two-phase-commit/index.js'
 import { catalogue } from '../../../properties/index.js'
 import { listRelaxations } from './milder-scenario.js'
@@ -52,6 +53,19 @@ test('a renamed role is compared with the one that it replaces', () => {
   })
   expect(listRelaxations(renamed(false), cluster)).toEqual([])
   expect(listRelaxations(renamed(true), cluster)).toEqual(['a reliable participant'])
+})
+
+test.each([
+  ['an earlier horizon', { horizon: 1 }],
+  ['less clock skew', { skew: 0 }],
+  ['less clock skew', { jumps: [1] }],
+  ['a synchronous network', { synchronous: true }],
+  ['punctual timers', { punctual: true }],
+])('%s (%o) is milder, and its opposite is not', (text, change) => {
+  const { cluster } = new System(eventOrder)
+  const milder = { ...cluster, clock: { ...cluster.clock!, ...change } }
+  expect(listRelaxations(milder, cluster)).toEqual([text])
+  expect(listRelaxations(cluster, milder)).toEqual([])
 })
 
 test('a harsher scenario is no objection', () => {
