@@ -107,13 +107,22 @@ export function describeAsyncGuide({ app, sh, install }: Installation): void {
     })
 
     test('the check script stops at a type error, before it checks', async () => {
-      const slip = join(shop, 'slip.ts')
+      // A new starter, because the guide has added examples with bugs to the first.
+      const starter = join(parent, 'starter')
+      await outputOf(parent, 'npx faultline init --async starter', 0)
+      symlinkSync(join(app, 'node_modules'), join(starter, 'node_modules'))
+      const slip = join(starter, 'slip.ts')
       writeFileSync(slip, 'enum Outcome { Committed }\nexport const outcome = Outcome.Commited\n')
-      const refused = await sh(shop, 'npm run check').finally(() => rmSync(slip))
+      const refused = await sh(starter, 'npm run check').finally(() => rmSync(slip))
       expect(refused.stdout).toContain("Property 'Commited' does not exist")
       expect(refused.stdout).not.toContain('Passed')
       expect(refused.code).not.toBe(0)
-      expect(await outputOf(shop, 'npm run check -- --runs 20 --states 100', 0)).toContain('Passed')
+      expect(await outputOf(starter, 'npm run check -- --runs 20 --states 100', 0)).toContain('Passed')
+    })
+
+    test('the check script also covers the files that the guide added', async () => {
+      const output = await outputOf(shop, 'npm run check -- --runs 20 --states 100', 1)
+      expect(output).toContain('Failed: checkout (buggy) in checkout.check.ts')
     })
 
     test('the starter and the examples type-check, without casts', async () => {
