@@ -313,12 +313,12 @@ describe('a link', { tags: ['long'] }, () => {
   })
 })
 
-test('the first load, with the runner, is about 1 MB compressed', async () => {
+test('the first load, with the runner, is under 1 MB compressed', async () => {
   const { site } = await open(VIOLATED)
   const dist = await builtSite()
   const sizes = [...new Set(site.requests)].map((path) => gzipSync(readFileSync(join(dist, path.slice(3)))).length)
   expect(site.requests).toContain('/a/playground/runner.js')
-  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(1_020_000)
+  expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(1_000_000)
 })
 
 test.each([
