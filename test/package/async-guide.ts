@@ -107,7 +107,7 @@ export function describeAsyncGuide({ app, sh, install }: Installation): void {
     })
 
     test('the check script stops at a type error, before it checks', async () => {
-      // A new starter, because the guide has added examples with bugs to the first.
+      // `shop` cannot be reused: the script checks every file, and the guide left buggy examples there.
       const starter = join(parent, 'starter')
       await outputOf(parent, 'npx faultline init --async starter', 0)
       symlinkSync(join(app, 'node_modules'), join(starter, 'node_modules'))
