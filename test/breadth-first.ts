@@ -102,7 +102,12 @@ export function decoded(system: System, state: State): ReferenceState {
     clients: cluster.clients.map((_, c) => {
       const word = state[at.clients + c]!
       const openAt = client.isPending(word) ? cluster.nodes[client.pendingNode(word)]!.id : null
-      return { ended: client.workloadPosition(word), openAt, deaths: client.incarnationOf(word) }
+      return {
+        ended: client.workloadPosition(word),
+        openAt,
+        option: client.pendingOption(word),
+        deaths: client.incarnationOf(word),
+      }
     }),
     history: histories.eventsOf(state[at.history]!) as readonly ReferenceEvent[],
     groups: partition === 0 ? null : splits[partition - 1]!.groups,

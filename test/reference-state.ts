@@ -23,7 +23,8 @@ export interface ReferenceState {
   readonly nodes: Readonly<Record<string, ReferenceNode>>
   /** Oldest first. */
   readonly flight: readonly { from: string; to: string; message: object }[]
-  readonly clients: readonly { ended: number; openAt: string | null; deaths: number }[]
+  /** `option` is the index of the pending operation in its `anyOf`, and otherwise 0. */
+  readonly clients: readonly { ended: number; openAt: string | null; option: number; deaths: number }[]
   readonly history: readonly ReferenceEvent[]
   readonly groups: readonly (readonly string[])[] | null
   readonly time: number

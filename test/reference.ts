@@ -53,11 +53,16 @@ interface Request {
   at?: string | string[]
 }
 
+type Entry = Request | { anyOf: Entry[]; at?: string | string[] }
+
+const optionsOf = (entry: Entry): Request[] =>
+  'anyOf' in entry ? entry.anyOf.flatMap((each) => optionsOf({ ...(entry.at && { at: entry.at }), ...each })) : [entry]
+
 export class Reference {
   readonly #roles: Record<string, RoleTable>
   readonly #roleOf: Record<string, string> = {}
   readonly #nodes: Record<string, string[]> = {}
-  readonly #workload: Request[][]
+  readonly #workload: Request[][][]
   readonly #config: object
   readonly #rules: object
   readonly #clock: Clock | undefined
@@ -75,7 +80,7 @@ export class Reference {
     const given = definition as unknown as {
       roles: Record<string, { definition: RoleTable }>
       cluster: (config: object) => Record<string, number>
-      workload: (config: object) => Request[][]
+      workload: (config: object) => Entry[][]
     }
     const perConfig = <T = Record<string, number>>(value: unknown): T =>
       (typeof value === 'function' ? value(this.#config) : value) ?? {}
@@ -86,7 +91,7 @@ export class Reference {
       for (const id of this.#nodes[role]) this.#roleOf[id] = role
     }
     this.#rules = definition.rules ?? {}
-    this.#workload = given.workload(this.#config)
+    this.#workload = given.workload(this.#config).map((entries) => entries.map(optionsOf))
     this.#clock = definition.clock ? perConfig<Clock>(definition.clock) : undefined
     this.#liars = definition.byzantine ? perConfig(definition.byzantine) : []
     this.#fifo = definition.network?.order === 'fifo'
@@ -103,7 +108,7 @@ export class Reference {
     let state: ReferenceState = {
       nodes: Object.fromEntries(Object.keys(this.#roleOf).map((id) => [id, { ...this.#blank(id), up: true }])),
       flight: [],
-      clients: this.#workload.map(() => ({ ended: 0, openAt: null, deaths: 0 })),
+      clients: this.#workload.map(() => ({ ended: 0, openAt: null, option: 0, deaths: 0 })),
       history: [],
       groups: null,
       time: 0,
@@ -261,17 +266,17 @@ export class Reference {
     return s.clients.flatMap((client, c) => {
       if (client.openAt !== null)
         return spend(s, 'giveUp').map((next) => this.#abandon(next, c, 'the client stopped waiting'))
-      const request = this.#workload[c]![client.ended]
-      if (!request) return []
-      const { at, ...operation } = request
-      return Object.entries(s.nodes).flatMap(([id, node]) => {
-        const handler = this.#table(id).invoke?.[request.f]
-        if (!isRunning(node) || !handler || (at !== undefined && ![at].flat().includes(id))) return []
-        const begun = record(s, c, { type: 'invoke', ...operation }, { ...client, openAt: id })
-        if (node.marks.includes('gray')) return [begun]
-        const invocation = { ...operation, id: `client${c + 1}#${client.ended + 1}`, client: `client${c + 1}` }
-        return this.#react(begun, id, handler(node.state, invocation, this.#context(id, s)))
-      })
+      const options = this.#workload[c]![client.ended] ?? []
+      return options.flatMap(({ at, ...operation }, option) =>
+        Object.entries(s.nodes).flatMap(([id, node]) => {
+          const handler = this.#table(id).invoke?.[operation.f]
+          if (!isRunning(node) || !handler || (at !== undefined && ![at].flat().includes(id))) return []
+          const begun = record(s, c, { type: 'invoke', ...operation }, { ...client, openAt: id, option })
+          if (node.marks.includes('gray')) return [begun]
+          const invocation = { ...operation, id: `client${c + 1}#${client.ended + 1}`, client: `client${c + 1}` }
+          return this.#react(begun, id, handler(node.state, invocation, this.#context(id, s)))
+        }),
+      )
     })
   }
 
@@ -341,24 +346,24 @@ export class Reference {
     const c = Number(name!.slice('client'.length)) - 1
     const client = s.clients[c]!
     if (client.openAt === null || client.ended !== Number(number) - 1) return s
-    const { at: _, ...request } = this.#workload[c]![client.ended]!
+    const { at: _, ...request } = this.#workload[c]![client.ended]![client.option]!
     const result = value === undefined ? request : { ...request, value }
     return record(
       s,
       c,
       { type, ...result, ...(error === undefined ? {} : { error }) },
-      { ...client, ended: client.ended + 1, openAt: null },
+      { ...client, ended: client.ended + 1, openAt: null, option: 0 },
     )
   }
 
   #abandon(s: ReferenceState, c: number, error: string): ReferenceState {
     const client = s.clients[c]!
-    const { at: _, ...request } = this.#workload[c]![client.ended]!
+    const { at: _, ...request } = this.#workload[c]![client.ended]![client.option]!
     return record(
       s,
       c,
       { type: 'info', ...request, error },
-      { ended: client.ended + 1, openAt: null, deaths: client.deaths + 1 },
+      { ended: client.ended + 1, openAt: null, option: 0, deaths: client.deaths + 1 },
     )
   }
 }

@@ -107,8 +107,8 @@ export interface TraceOrigin {
 
 export interface TraceWorkload {
   readonly operations: readonly (readonly Json[])[]
-  /** The counts before shrinking. */
-  readonly of: { readonly clients: number; readonly operations: number }
+  /** The counts before shrinking. `workloads` is present if the workload was open, and counts those that it stood for. */
+  readonly of: { readonly clients: number; readonly operations: number; readonly workloads?: number }
 }
 
 export interface TraceNode {

@@ -2,6 +2,7 @@
 
 import { isLiveness, isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
 import { catchModelError, type Json, ModelError, type Run, System, toJson } from '../../kernel/index.js'
+import { listedRun } from '../../kernel/internal.js'
 import type { AnyProperty } from '../../properties/index.js'
 import {
   type FailingSystem,
@@ -12,6 +13,7 @@ import {
   type UnshrunkScenario,
   unshrunkScenarioOf,
 } from '../../traces/index.js'
+import { withEarlierOptions } from '../../traces/shrink/index.js'
 import type { SearchWorkers } from '../engine/engine.js'
 import { confirmViolation } from '../following/confirm.js'
 import { Judge } from '../judging/judge.js'
@@ -82,6 +84,13 @@ interface ShrunkTraceOptions extends ShrinkLimits {
 export function shrunkTrace(found: Run, property: AnyProperty, judge: Judge, options: ShrunkTraceOptions): Trace {
   const { origin, modelFile, unshrunk, proofStates = 0, onUnproved, keepsCause, ...limits } = options
   const { system } = judge
+  // The costly passes run in one listed workload, so "shortest" refers to that.
+  if (system.cluster.isOpen) {
+    const failsAt = (run: Run) => judge.failsAt(run, property)
+    const listed = listedRun(keepsCause ? found : withEarlierOptions(found, failsAt, limits.shouldStop))
+    const scenario = unshrunk ?? unshrunkScenarioOf(system)
+    return shrunkTrace(listed, property, new Judge(listed.system), { ...options, unshrunk: scenario })
+  }
   const cost = backgroundCostOf(system)
   const { startCost = 1, hasProcesses } = system.cluster.protocol.definition.runtime ?? {}
   let candidatesLeft = Math.min(

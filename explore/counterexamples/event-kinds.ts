@@ -11,6 +11,7 @@ import {
   kindOf,
   nodeOf,
   operandOf,
+  optionOf,
   type Run,
   type System,
   timeoutEvent,
@@ -67,7 +68,7 @@ export function withNode(kind: EventKind, node: number, other: number): EventKin
   const { of } = KINDS[kindOf(event)]!
   const target = to(nodeOf(event))
   if (of === 'timer') return String(timeoutEvent(target, timerOf(event)))
-  if (of === 'request') return String(invokeEvent(clientOf(event), target))
+  if (of === 'request') return String(invokeEvent(clientOf(event), target, optionOf(event)))
   if (of === 'jump') return String(clockEvent(target, jumpOf(event)))
   return of === 'node' ? String(eventOf(kindOf(event), target)) : kind
 }

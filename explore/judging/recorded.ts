@@ -9,6 +9,7 @@ import {
   type PropertyJudgedOn,
 } from '../../kernel/base/property-kinds/index.js'
 import { type AnyView, KernelBug, type Run, viewOf } from '../../kernel/index.js'
+import { listedRun } from '../../kernel/internal.js'
 import type { AnyProperty } from '../../properties/index.js'
 import {
   citedSteps,
@@ -24,6 +25,7 @@ import {
   type Trace,
   type TraceContext,
   traceProperty,
+  unshrunkScenarioOf,
 } from '../../traces/index.js'
 import { withoutStartStep } from '../../traces/machine/index.js'
 import {
@@ -34,7 +36,7 @@ import {
   valueSentences,
   valuesRead,
 } from './explanation/index.js'
-import type { Judge } from './judge.js'
+import { Judge } from './judge.js'
 import { citingSentences, clientHistory, guardedExplanation, pastOf } from './past.js'
 
 type PredicateProperty = Exclude<AnyProperty, { readonly kind: KindJudgedOn<'histories'> }>
@@ -46,6 +48,11 @@ export function checkedTrace(
   judge: Judge,
   context: Omit<TraceContext, 'property' | 'why'>,
 ): Trace {
+  if (run.system.cluster.isOpen) {
+    const listed = listedRun(run)
+    const unshrunk = context.unshrunk ?? unshrunkScenarioOf(run.system)
+    return checkedTrace(listed, property, new Judge(listed.system), { ...context, unshrunk })
+  }
   const fields = {
     ...context,
     property: traceProperty(property),

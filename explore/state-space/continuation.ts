@@ -15,6 +15,7 @@ import {
   timeoutEvent,
 } from '../../kernel/index.js'
 import { keptDeliveries, ticksUntilWork } from '../../kernel/internal.js'
+import { isListedInvocation, type Listing, openEntriesLeft } from '../../kernel/system/index.js'
 
 export interface ContinuationOptions {
   /** Whether a client may give up, if the configuration allows that. */
@@ -31,6 +32,8 @@ export interface ContinuationOptions {
 const SKIPPED_TIME_MAX = 2 ** 30
 
 export class Continuation {
+  /** In an open workload, the options that the clients invoke. Default: any. */
+  listing: Listing | undefined
   readonly #recoveries: ReadonlySet<number>
   /** The position of each counted budget, and its constant value: 1 for a recovery, otherwise 0. */
   readonly #budgets: readonly (readonly [slot: number, value: number])[]
@@ -59,7 +62,7 @@ export class Continuation {
     const steps: number[] = []
     const faults: number[] = []
     system.enabled(state, steps, faults)
-    const events = steps.filter((event) => kindOf(event) !== EVENT.timeout)
+    const events = steps.filter((event) => kindOf(event) !== EVENT.timeout && this.#isListed(state, event))
     for (const event of faults) if (this.#recoveries.has(kindOf(event))) events.push(event)
     for (let node = 0; node < cluster.nodes.length; node++) {
       if (!locals.canStep(state[node]!)) continue
@@ -70,6 +73,11 @@ export class Continuation {
     if (cluster.clock !== null && state[at.time]! >= cluster.clock.horizon && this.#isTimeRead(state, events))
       events.push(eventOf(EVENT.tick, 0))
     return events.filter(this.options.mayRelyOn)
+  }
+
+  /** Whether what is learnt about this state holds whatever the listing, so that it may be remembered. */
+  isIndependentOfListing(state: State): boolean {
+    return this.listing === undefined || openEntriesLeft(this.system, state).length === 0
   }
 
   /** Returns the number of alternatives of an event, or 0 if its handler fails. */
@@ -100,6 +108,11 @@ export class Continuation {
       if (count === 0) yield undefined
       for (let alternative = 0; alternative < count; alternative++) yield this.after(state, { event, alternative })
     }
+  }
+
+  #isListed(state: State, event: number): boolean {
+    const { listing, system } = this
+    return listing === undefined || kindOf(event) !== EVENT.invoke || isListedInvocation(system, state, event, listing)
   }
 
   #isTimeRead(state: State, events: readonly number[]): boolean {

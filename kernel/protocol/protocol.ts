@@ -107,7 +107,12 @@ export interface Liar<Message> {
 
 /** An operation of a client's workload; `at` names the nodes it may be sent to (default: every node that accepts it). */
 export type Request<V extends VocabularyShape> = OperationOf<V> & { readonly at?: NodeId | readonly NodeId[] }
-export type Workload<V extends VocabularyShape> = readonly (readonly Request<V>[])[]
+/** An entry of a client's list that stands for any one of these operations. Its `at` applies to those that have none. */
+export interface AnyOf<Operation> {
+  readonly anyOf: readonly (Operation | AnyOf<Operation>)[]
+  readonly at?: NodeId | readonly NodeId[]
+}
+export type Workload<V extends VocabularyShape> = readonly (readonly (Request<V> | AnyOf<Request<V>>)[])[]
 
 /** One event at one node, as an observer sees it. Observers see all nodes, so they can track global facts. */
 export type Observation<V extends VocabularyShape, R> = {
@@ -187,6 +192,7 @@ export interface ProtocolDefinition<V extends VocabularyShape, R extends Roles<V
   readonly conflict?: (config: ConfigOf<V>) => string | undefined
   /**
    * One ordered list of operations per client. A client invokes its next operation after the previous one has ended.
+   * An entry `{ anyOf: [...] }` lets it invoke any one of those operations.
    */
   readonly workload: (config: ConfigOf<V>) => Workload<V>
   /** How often each fault may occur in one run: `{ crash: 1, restart: 1, loss: 2 }`. Default: no faults. */

@@ -3,13 +3,14 @@
 import { EVENT, type EventDefinition, eventDefinitionOf, isMessageEvent, KINDS } from '../base/events/index.js'
 import { canonicalText, toJson } from '../base/json.js'
 import type { NodeId, ScheduledEvent } from '../base/scheduled-event.js'
-import * as client from './client-word.js'
 import { ADJACENT_CHOICE, COPY, isAdjacentCopy } from './duplicates.js'
 import { isEnabled } from './enabled.js'
-import { clientOf, eventOf, jumpOf, kindOf, nodeOf, operandOf, timeoutEvent, timerOf } from './events.js'
+import { clientOf, eventOf, invokeEvent, jumpOf, kindOf, nodeOf, operandOf, timeoutEvent, timerOf } from './events.js'
 import type { State } from './layout.js'
+import { declaredOperationOf } from './open-workload.js'
 import type { Split } from './partitions.js'
 import type { System } from './system.js'
+import type { WorkloadOperation } from './workload.js'
 
 /** Defined in pages, which embed no real code. */
 declare const FAULTLINE_PAGE: true | undefined
@@ -38,7 +39,7 @@ export function describe(
 }
 
 function fieldsOf(system: System, state: State, of: EventDefinition['of'], event: number): object {
-  const { cluster, messages, splits, at } = system
+  const { cluster, messages, splits } = system
   const operand = operandOf(event)
   const nodeId = (node: number): NodeId => cluster.nodes[node]!.id
   switch (of) {
@@ -49,10 +50,8 @@ function fieldsOf(system: System, state: State, of: EventDefinition['of'], event
     case 'timer':
       return { node: nodeId(nodeOf(event)), timer: cluster.timers.labels[timerOf(event)]! }
     case 'request': {
-      const c = clientOf(event)
-      const { f, key, value } = cluster.clients[c]![client.workloadPosition(state[at.clients + c]!)]!
-      const operation = { f, ...(key === undefined ? {} : { key }), ...(value === undefined ? {} : { value }) }
-      return { client: `client${c + 1}`, node: nodeId(nodeOf(event)), operation }
+      const operation = describeOperation(system, system.reactions.operations[system.operationInvokedBy(state, event)]!)
+      return { client: `client${clientOf(event) + 1}`, node: nodeId(nodeOf(event)), operation }
     }
     case 'node':
       return { node: nodeId(operand) }
@@ -73,6 +72,22 @@ function fieldsOf(system: System, state: State, of: EventDefinition['of'], event
   }
 }
 
+type ScheduledInvocation = Extract<ScheduledEvent, { type: 'invoke' }>
+type ShownOperation = ScheduledInvocation['operation']
+
+const historyFieldsOf = ({ f, key, value }: ShownOperation): ShownOperation => ({
+  f,
+  ...(key === undefined ? {} : { key }),
+  ...(value === undefined ? {} : { value }),
+})
+
+/** The options of an entry may differ only in a field that a history does not show, so an open workload gives all fields. */
+function describeOperation({ cluster }: System, operation: WorkloadOperation): ShownOperation {
+  if (!cluster.isOpen) return historyFieldsOf(operation)
+  const { at: _, ...fields } = declaredOperationOf(cluster, operation)
+  return fields as ShownOperation
+}
+
 function choiceOf(system: System, state: State, event: number, alternative: number): { choice?: string } {
   if (isAdjacentCopy(system, state, event, alternative)) return { choice: ADJACENT_CHOICE }
   const first = system.alternatives(state, event)
@@ -82,11 +97,11 @@ function choiceOf(system: System, state: State, event: number, alternative: numb
 
 /**
  * Returns the choice that matches a scheduled event, if it is enabled in `state`. An `invoke` matches its client's next
- * operation, whatever that is; other events match by content.
+ * operation, whatever that is, unless there are several options. Those and other events match by content.
  */
 export function resolveEvent(system: System, state: State, given: ScheduledEvent): ChosenEvent | undefined {
   const scheduled = typeof FAULTLINE_PAGE === 'undefined' ? currentEventOf(system, given) : given
-  const event = encode(system, scheduled)
+  const event = scheduled.type === 'invoke' ? encodeInvocation(system, state, scheduled) : encode(system, scheduled)
   if (event === undefined || !isEnabled(system, state, event)) return undefined
   return resolveAlternative(system, state, event, scheduled)
 }
@@ -118,14 +133,31 @@ export function currentEventOf({ cluster }: System, event: ScheduledEvent): Sche
   return choice === undefined ? event : { type: 'proceed', node: event.node, choice }
 }
 
-function encode(system: System, scheduled: ScheduledEvent): number | undefined {
+function encodeInvocation(system: System, state: State, scheduled: ScheduledInvocation): number | undefined {
+  const [c, node] = [
+    clientAt(system, scheduled.client),
+    system.cluster.nodes.findIndex(({ id }) => id === scheduled.node),
+  ]
+  const entry = c < 0 || node < 0 ? undefined : system.nextEntryOf(state, c)
+  if (entry === undefined) return undefined
+  if (entry.options.length === 1) return invokeEvent(c, node, 0)
+  const wanted = canonicalText(scheduled.operation)
+  const possible = entry.options.filter(({ nodes }) => nodes.includes(node))
+  // The event of a listed workload has only the fields of the history.
+  const found =
+    possible.find((each) => canonicalText(describeOperation(system, each)) === wanted) ??
+    possible.find((each) => canonicalText(historyFieldsOf(each)) === wanted)
+  return found && invokeEvent(c, node, found.option)
+}
+
+function encode(system: System, scheduled: Exclude<ScheduledEvent, ScheduledInvocation>): number | undefined {
   const kind = eventDefinitionOf(scheduled)
   const operand = kind === undefined ? -1 : encodeOperand(system, scheduled)
   return operand < 0 ? undefined : eventOf(kind!.kind, operand)
 }
 
 /** Encodes the fields of a scheduled event as an operand. Returns -1 if they name something unknown. */
-function encodeOperand(system: System, scheduled: ScheduledEvent): number {
+function encodeOperand(system: System, scheduled: Exclude<ScheduledEvent, ScheduledInvocation>): number {
   const { cluster } = system
   const nodeAt = (id: NodeId) => cluster.nodes.findIndex((node) => node.id === id)
   const both = (high: number, bits: number, low: number) => (high < 0 || low < 0 ? -1 : (high << bits) | low)
@@ -138,8 +170,6 @@ function encodeOperand(system: System, scheduled: ScheduledEvent): number {
       const [node, timer] = [nodeAt(scheduled.node), cluster.timers.find(scheduled.timer)]
       return node < 0 || timer < 0 ? -1 : operandOf(timeoutEvent(node, timer))
     }
-    case 'invoke':
-      return both(clientAt(system, scheduled.client), 6, nodeAt(scheduled.node))
     case 'clock':
       return both(nodeAt(scheduled.node), 6, cluster.clock?.jumps.indexOf(scheduled.by) ?? -1)
     case 'giveUp':

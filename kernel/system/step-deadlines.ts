@@ -81,7 +81,7 @@ function reactionJson(
     locals.diskOf(after) ?? null,
     timers.in(locals.timersOf(after)).map((timer) => timers.of(timer)),
     sends.map((envelope) => [messages.receiverOf(envelope), messages.bodyOf(envelope)]),
-    completions.map(({ operation, type, value }) => [operation, type, value ?? null]),
+    completions.map(({ entry, type, value }) => [entry, type, value ?? null]),
   ])
 }
 

@@ -2,7 +2,7 @@
 import { EVENT, type EventsWith, KINDS } from '../base/events/index.js'
 import type { NodeId, ScheduledEvent } from '../base/scheduled-event.js'
 import { copyObject } from '../base/value.js'
-import { clientOf, eventOf, kindOf, nodeOf, operandOf, timeoutEvent, timerOf } from './events.js'
+import { eventOf, kindOf, nodeOf, operandOf, timeoutEvent, timerOf } from './events.js'
 import { describe } from './labels.js'
 import type { State } from './layout.js'
 import { STIMULUS, stimulusKind, stimulusOperand } from './stimuli.js'
@@ -47,8 +47,7 @@ export interface ActionEvent {
  */
 export function stepEventKey(system: System, before: State, event: number): number {
   if (kindOf(event) !== EVENT.invoke) return event
-  const client = clientOf(event)
-  return invocationKey(system.operationAt(client, before[system.at.clients + client]!), nodeOf(event))
+  return invocationKey(system.operationInvokedBy(before, event), nodeOf(event))
 }
 
 const invocationKey = (operation: number, node: number): number => eventOf(EVENT.invoke, (operation << 6) | node)

@@ -4,6 +4,7 @@
  */
 
 import { type AnyProtocol, canonicalText, configWith, ModelError, toJson } from '../../kernel/index.js'
+import { guardOpenEntries } from '../../kernel/internal.js'
 import { describeValue } from '../../kernel/value/index.js'
 import type { DeclaredRemedies, RemedyOptions } from './remedy.js'
 
@@ -74,17 +75,19 @@ export function withConfigNames<P extends Conditions & { readonly name: string }
   const { appliesTo, refutedBecause, expectation } = property
   if (appliesTo === undefined && refutedBecause === undefined && expectation === undefined) return property
   const names = Object.keys(configs)
+  const configNamed = (name: string): object => guardOpenEntries(configs[name]!)
   const made: Mutable<Conditions> = { ...property }
   if (expectation !== undefined)
-    made.expectationByName = (name) => configs[name] && explicitExpectation(property, { name, config: configs[name] })
+    made.expectationByName = (name) =>
+      configs[name] && explicitExpectation(property, { name, config: configNamed(name) })
   if (appliesTo !== undefined)
     computedOnce(made, 'only', () => {
-      const only = names.filter((name) => appliesTo(configs[name]!))
+      const only = names.filter((name) => appliesTo(configNamed(name)))
       return only.length === names.length ? undefined : only
     })
   if (refutedBecause !== undefined)
     computedOnce(made, 'refuted', () => {
-      const reasons = (made.only ?? names).map((name) => [name, refutedBecause(configs[name]!)])
+      const reasons = (made.only ?? names).map((name) => [name, refutedBecause(configNamed(name))])
       return Object.fromEntries(reasons.filter(([, reason]) => typeof reason === 'string')) as Record<string, string>
     })
   return made as P

@@ -1,4 +1,5 @@
 /** User-supplied generators for `check --vary`. They are part of the suite, because worker threads load it from its file. */
+import type { AnyOf } from '../../kernel/internal.js'
 
 /** A fast-check `Arbitrary<T>`. The type is structural, so that an arbitrary from any copy of fast-check fits. */
 export interface ArbitraryOf<T> {
@@ -13,5 +14,5 @@ export interface ScenarioOptions<Config = object, Operation = object> {
   /** Budgets that replace those of the protocol, like `--faults`. */
   readonly faults?: ArbitraryOf<Readonly<Record<string, number>>>
   /** One list of operations per client, which replaces the protocol's `workload`. */
-  readonly workload?: ArbitraryOf<readonly (readonly Operation[])[]>
+  readonly workload?: ArbitraryOf<readonly (readonly (Operation | AnyOf<Operation>)[])[]>
 }

@@ -300,7 +300,7 @@ export const PROBES: Readonly<Record<string, Probes>> = {
 
 /** Functions that take neither a name from a known set nor options, and look-ups whose answer may be "none". */
 export const NAMELESS: Readonly<Record<string, readonly string[]>> = {
-  root: ['ModelError', 'Run', 'ScheduleArbitrary', 'Violation', 'assert', 'assertHolds'],
+  root: ['ModelError', 'Run', 'ScheduleArbitrary', 'Violation', 'anyTransaction', 'assert', 'assertHolds'],
   history: [
     'HistoryError',
     'locate',

@@ -25,6 +25,7 @@ const SUBJECTS = [
   'transactions',
   'variants',
   'verdicts',
+  'workloads',
 ]
 
 for (const subject of SUBJECTS) testCases(`inputs-${subject}`)

@@ -172,7 +172,12 @@ function expectSameNodes(base: System, variant: System): void {
     [
       'client operations',
       ({ cluster }) =>
-        cluster.clients.map((list) => list.map(({ f, key = null, value = null }) => ({ f, key, value }))),
+        cluster.clients.map((list) =>
+          list.map(({ options }) => {
+            const anyOf = options.map(({ f, key = null, value = null }) => ({ f, key, value }))
+            return anyOf.length === 1 ? anyOf[0] : { anyOf }
+          }),
+        ),
     ],
   ]
   for (const [what, of] of parts) {

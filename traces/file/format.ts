@@ -52,7 +52,7 @@ function orderedStart({ sent, timers }: NonNullable<Trace['initially']> = { sent
 
 function orderedWorkload(workload: Trace['workload']): object {
   const { operations = [], of = { clients: 0, operations: 0 } } = workload ?? {}
-  return { operations, of: orderFields(of, ['clients', 'operations']) }
+  return { operations, of: orderFields(of, ['clients', 'operations', 'workloads']) }
 }
 
 function orderedStep(step: TraceStep): object {

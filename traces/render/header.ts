@@ -5,7 +5,7 @@ import { canonicalText, type Json } from '../../kernel/index.js'
 import type { Trace, TraceNode } from '../trace.js'
 import { entryLines, type FrameEntry } from './frame.js'
 import { lassoWords } from './lasso.js'
-import { withCommas } from './numbers.js'
+import { withCommas, workloadsText } from './numbers.js'
 import type { Pen } from './pen.js'
 import { nodesMentionedIn } from './scene.js'
 import { escapeInvisible, widthOf } from './text.js'
@@ -108,7 +108,12 @@ function workloadWords({ operations, of }: NonNullable<Trace['workload']>, clien
   const left = operations.flat().length
   const ofClients = clients < of.clients ? [`${clients} of ${of.clients} clients`] : []
   const ofOperations = left < of.operations ? [`${left} of ${of.operations} operations`] : []
-  return ofClients.length + ofOperations.length > 0 ? [...ofClients, ...ofOperations] : ['simpler operations']
+  const words = [
+    ...(of.workloads === undefined ? [] : [`1 of ${workloadsText(of.workloads)}`]),
+    ...ofClients,
+    ...ofOperations,
+  ]
+  return words.length > 0 ? words : ['simpler operations']
 }
 
 function withoutRecordFields(config: Json): Json {

@@ -13,3 +13,9 @@ export const count = (n: number, what: string): string =>
           .replace(/(ch|sh|x)s$/, '$1es')
           .replace(/epoches$/, 'epochs')
   }`
+
+/** `400 workloads`, or `about 10^17 workloads` if the number may not be exact. */
+export const workloadsText = (n: number): string =>
+  Number.isSafeInteger(n)
+    ? count(n, 'workload')
+    : `${n < Number.MAX_VALUE ? 'about' : 'over'} 10^${Math.round(Math.log10(n))} workloads`

@@ -35,20 +35,17 @@ function extendAssignment(assignment: ClientAssignment, label: LabelledEvent, { 
   if (scheduled.type !== 'invoke') return [{ ...assignment, labels: [...labels, renameLabel(label, names)] }]
   const { client, operation } = scheduled
   const differ = (a: Json = null, b: Json = null): number => Number(canonicalText(a) !== canonicalText(b))
-  return cluster.clients.flatMap((operations, c) => {
-    const next = operations[invoked[c]!]
-    if (next?.f !== operation.f) return []
+  return cluster.clients.flatMap((entries, c) => {
+    const similar = entries[invoked[c]!]?.options.filter(({ f }) => f === operation.f) ?? []
+    if (similar.length === 0) return []
+    const differences = similar.map(({ key, value }) => differ(key, operation.key) + differ(value, operation.value))
     const name = nameOfClient(c)
     const renamed = new Map([...names, [client, name]])
     return {
       labels: [...labels, renameLabel(label, renamed)],
       names: renamed,
       invoked: invoked.with(c, invoked[c]! + 1),
-      distance:
-        distance +
-        differ(next.key, operation.key) +
-        differ(next.value, operation.value) +
-        differ(names.get(client) ?? name, name),
+      distance: distance + Math.min(...differences) + differ(names.get(client) ?? name, name),
     }
   })
 }

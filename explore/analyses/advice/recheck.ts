@@ -232,13 +232,14 @@ function rejectUnlessValid({ verdict, cause, reason = '' }: PropertyVerdict): Re
 
 /** One `sometimes` per operation exposes a vacuous remedy: a system that refuses every read never returns a stale one. */
 function buildProgressGuards({ cluster: { clients } }: System): AnyProperty[] {
-  return clients.flat().map(({ id, f, client, position }) =>
+  const operations = clients.flat().flatMap(({ options }) => options.filter(({ f }, i) => options.findIndex((each) => each.f === f) === i))
+  return operations.map(({ id, f, client, position }) =>
     sometimes<AnyView>(`${f} ${id} succeeds`, ({ history }) => {
       // After an `info`, a client continues as process + number of clients. Histories list `info` events last.
       const own = history.filter(({ process }) => process % clients.length === client)
       const invocations = own.flatMap(({ type }, index) => (type === 'invoke' ? [index] : []))
       const invoked = invocations[position]
-      return invoked !== undefined && own[invoked + 1]?.type === 'ok'
+      return invoked !== undefined && own[invoked]!.f === f && own[invoked + 1]?.type === 'ok'
     }),
   )
 }

@@ -26,7 +26,10 @@ export function findScenarioChange(before: Cluster, after: Cluster): string | un
 }
 
 const listOperations = ({ workload, clients, nodes }: Cluster): unknown =>
-  workload ?? clients.map((own) => own.map(({ invocation, nodes: at }) => [invocation, at.map((i) => nodes[i]!.id)]))
+  workload ??
+  clients.map((own) =>
+    own.flatMap(({ options }) => options.map(({ invocation, nodes: at }) => [invocation, at.map((i) => nodes[i]!.id)])),
+  )
 
 const describeClock = ({ clock }: Cluster): string =>
   [clock?.jumps, clock?.skew, clock?.synchronous, clock?.punctual].join(' ')

@@ -19,7 +19,7 @@ import {
   type State,
   System,
 } from '../../../kernel/index.js'
-import { clientWord } from '../../../kernel/system/index.js'
+import { clientWord, listedOperationsOf, operationsOf } from '../../../kernel/system/index.js'
 import { citeStep, explanationFields } from '../../../traces/explanation/index.js'
 import { recordTrace, type Trace } from '../../../traces/index.js'
 import { count } from '../../../traces/render/index.js'
@@ -118,7 +118,7 @@ function scenariosOf({ splits, cluster }: System, cutOff: readonly string[] | un
     cutOff === undefined || (side.length === cutOff.length && side.every((id) => cutOff.includes(id)))
   return splits
     .flatMap(({ groups }, split) =>
-      cluster.clients.flatMap((requests, client): Scenario[] => {
+      listedOperationsOf(cluster, 'availability').flatMap((requests, client): Scenario[] => {
         if (requests.length === 0 || !groups.some(isWanted)) return []
         const sides = groups.map((side) => side.map((id) => ids.indexOf(id)))
         // A client that may choose its node is tried on each side, or it would always escape to the majority.
@@ -258,7 +258,7 @@ function traceTo(start: Run, end: Vertex, { client, split }: Scenario, proof: st
 }
 
 function boundsText({ cluster }: System, scenarios: readonly Scenario[], states: number): string {
-  const requests = cluster.clients.flat()
+  const requests = operationsOf(cluster)
   const nodes = [...new Set(requests.flatMap((request) => request.nodes))].map((node) => cluster.nodes[node]!.id)
   const partitions = count(new Set(scenarios.map(({ split }) => split)).size, 'partition')
   return `all ${count(states, 'state')} of ${count(requests.length, 'operation')} at ${nodes.join(', ')}; ${partitions}, one client at a time, up to ${TIMEOUTS_MAX} timeouts`

@@ -6,7 +6,7 @@
  * messages.
  */
 import { clientOf, EVENT, type State, type System } from '../../../kernel/index.js'
-import { clientWord } from '../../../kernel/system/index.js'
+import { clientWord, listedOperationsOf } from '../../../kernel/system/index.js'
 import {
   type ChainedState,
   positionInFlight,
@@ -27,7 +27,7 @@ const ATTEMPTS_MAX = 200
 export function latenciesOf(system: System): Latencies {
   const latencies: Record<string, number> = {}
   let state = system.initial
-  for (const [client, operations] of system.cluster.clients.entries())
+  for (const [client, operations] of listedOperationsOf(system.cluster, 'latency').entries())
     for (const { f } of operations) {
       const settled = deliverUntil(system, withChainsOf(UNREACHED, system, state), () => false).state
       const answer = completeNext(system, settled, client)

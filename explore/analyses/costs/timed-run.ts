@@ -3,16 +3,7 @@
  * arrive at the same time do so in any order. A timer fires only if no message can arrive, as if timeouts were long.
  */
 import seedrandom from 'seedrandom'
-import {
-  canonicalText,
-  clientOf,
-  EVENT,
-  isQuiescent,
-  kindOf,
-  type State,
-  type System,
-  toJson,
-} from '../../../kernel/index.js'
+import { canonicalText, EVENT, isQuiescent, kindOf, type State, type System, toJson } from '../../../kernel/index.js'
 import { afterStep, type ChainedState, positionInFlight, stepsOfKinds, takeChained, withChainsOf } from './chains.js'
 
 export interface OperationCost {
@@ -52,7 +43,7 @@ const OVERLAPS = [0, 0.1, 0.25, 0.5]
 export function measureRun(system: System, index: number): RunCost {
   const random = seedrandom.alea(`costs ${index}`)
   const below = (limit: number): number => Math.floor(random() * limit)
-  const pending = new Map<number, Operation>()
+  const pending = new Map<string, Operation>()
   const delays = new Map<Operation, number>()
   const responses: string[] = []
   let now = withChainsOf(0, system, system.initial)
@@ -64,9 +55,9 @@ export function measureRun(system: System, index: number): RunCost {
     if (event === undefined) break
     let cause = kindOf(event) === EVENT.deliver ? causes[positionInFlight(system, now.state, event)] : undefined
     if (kindOf(event) === EVENT.invoke) {
-      const operation = system.operationAt(clientOf(event), now.state[system.at.clients + clientOf(event)]!)
-      cause = { f: system.reactions.operations[operation]!.f, invokedAt: now.last, messages: 0 }
-      pending.set(operation, cause)
+      const { id, f } = system.reactions.operations[system.operationInvokedBy(now.state, event)]!
+      cause = { f, invokedAt: now.last, messages: 0 }
+      pending.set(id, cause)
     }
     // Every chain starts at the current time, so its length is the time at which it ends.
     const { log, ...next } = takeChained(system, now, event, now.last, below(system.alternativeCount(now.state, event)))
@@ -75,11 +66,12 @@ export function measureRun(system: System, index: number): RunCost {
     messages += log.added.length
     if (cause !== undefined) cause.messages += log.added.length
     else hasBackgroundMessages ||= log.added.length > 0
-    for (const { operation, type, value } of log.reaction?.completions ?? []) {
-      const ended = pending.get(operation)
+    for (const { entry, type, value } of log.reaction?.completions ?? []) {
+      const { id } = system.reactions.entries.at(entry)
+      const ended = pending.get(id)
       if (ended !== undefined && type === 'ok') delays.set(ended, now.last - ended.invokedAt)
       if (ended !== undefined) responses.push(canonicalText(toJson([ended.f, type, value ?? null])))
-      pending.delete(operation)
+      pending.delete(id)
     }
   }
   const operations = [...delays].map(([{ f, messages }, delays]) => ({ f, delays, messages }))

@@ -263,6 +263,6 @@ function timersAndResponsesOf(system: System, { after, completions }: Outcome, n
   const timers = cluster.timers.in(locals.timersOf(after)).filter((id) => names.includes(cluster.timers.nameOf(id)))
   return [
     timers.map((id) => cluster.timers.labels[id]).sort(),
-    completions.map(({ operation, type, value, error }) => [reactions.operations[operation]!.id, type, value, error]),
+    completions.map(({ entry, type, value, error }) => [reactions.entries.at(entry).id, type, value, error]),
   ]
 }

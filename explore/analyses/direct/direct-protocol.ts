@@ -275,5 +275,5 @@ const outcomeOf = ({ after, sends, completions, alternatives }: Reaction): objec
   after,
   sends,
   alternatives,
-  completions: completions.map(({ id: _, ...rest }) => rest).sort((a, b) => a.operation - b.operation),
+  completions: completions.map(({ id: _, ...rest }) => rest).sort((a, b) => a.entry - b.entry),
 })

@@ -1,8 +1,10 @@
 /** Generates client workloads by recombining the operations of sample workloads. */
+
 import fc from 'fast-check'
 import { type AnyField, canonicalText, toJson } from '../../../kernel/index.js'
+import { isOpenEntry } from '../../../kernel/internal.js'
 
-/** One list per client. An item is an operation with an `f`, or a transaction given as a list of steps. */
+/** One list per client. An item is an operation with an `f`, a transaction given as a list of steps, or an `{ anyOf }`, which is kept whole. */
 export type ClientLists = readonly (readonly unknown[])[]
 
 interface Operation {
@@ -12,14 +14,15 @@ interface Operation {
   readonly at?: unknown
 }
 
-const isOperation = (item: unknown): item is Operation => typeof (item as Operation | null)?.f === 'string'
+const isOperation = (item: unknown): item is Operation =>
+  !isOpenEntry(item) && typeof (item as Operation | null)?.f === 'string'
 const isTransaction = (item: unknown): item is unknown[][] => Array.isArray(item) && item.every(Array.isArray)
 
 /** Whether a field without a list of legal values holds the clients' operations, judging by these samples of it. */
 export function isWorkloadField(field: AnyField, samples: readonly unknown[]): boolean {
   if ('values' in field || !samples.every((lists) => Array.isArray(lists) && lists.every(Array.isArray))) return false
   const items = (samples as readonly ClientLists[]).flat(2)
-  return items.length > 0 && items.every((item) => isOperation(item) || isTransaction(item))
+  return items.length > 0 && items.every((item) => isOperation(item) || isTransaction(item) || isOpenEntry(item))
 }
 
 const CLIENTS_MIN = 2

@@ -58,7 +58,7 @@ export class QuiescenceFilter {
     return cluster.clients.every((operations, client) => {
       const word = state[at.clients + client]!
       if (clientWord.isPending(word)) return cluster.budgets.giveUp === 0
-      return canStopNodes(cluster.budgets) || (operations[clientWord.workloadPosition(word)]?.nodes.length ?? 0) === 0
+      return canStopNodes(cluster.budgets) || clientWord.workloadPosition(word) === operations.length
     })
   }
 

@@ -2,7 +2,7 @@
 import { EVENT, KINDS } from '../../../kernel/base/events/index.js'
 import { MinHeap } from '../../../kernel/base/index.js'
 import { kindOf, type State, type System } from '../../../kernel/index.js'
-import { ClientLog, clientWord } from '../../../kernel/system/index.js'
+import { ClientLog } from '../../../kernel/system/index.js'
 import { Alphabet } from './alphabet.js'
 import { ContextTable, type StateContext } from './contexts.js'
 import { NO_WORDS, type WordSet, WordSets } from './diagram/index.js'
@@ -139,11 +139,9 @@ export class SymbolicSpace {
     const { system } = this
     const isAffordable = ({ spends }: StepGroup) => spends.every((name) => system.budgetLeft(state, name) > 0)
     const groups = this.#groups.filter(isAffordable)
-    for (const [client, operations] of system.cluster.clients.entries()) {
-      const word = state[system.at.clients + client]!
-      if (!clientWord.isPending(word) && clientWord.workloadPosition(word) < operations.length)
-        groups.push(this.#invocations[system.operationAt(client, word)]!)
-    }
+    for (const client of system.cluster.clients.keys())
+      for (const { option } of system.nextEntryOf(state, client)?.options ?? [])
+        groups.push(this.#invocations[system.operationAt(client, state[system.at.clients + client]!, option)]!)
     return groups
   }
 
@@ -162,12 +160,17 @@ export class SymbolicSpace {
   }
 
   /** The context after an external step, in a reused buffer. Mirrors the kernel's `Successors`. */
-  #applyEffect(state: State, { kind, spends, client }: StepGroup, { outcome, observers }: ContextEffect): Int32Array {
+  #applyEffect(
+    state: State,
+    { kind, spends, client, operation }: StepGroup,
+    { outcome, observers }: ContextEffect,
+  ): Int32Array {
     const { at } = this.system
     const next = this.#next
     next.set(state)
     for (const name of spends) if (at.budgets[name] >= 0) next[at.budgets[name]]!--
-    if (kind === EVENT.invoke) this.#clients.begin(next, client, outcome.node)
+    if (kind === EVENT.invoke)
+      this.#clients.begin(next, client, outcome.node, this.system.reactions.operations[operation]!.option)
     else if (outcome.node >= 0) this.#clients.abandonAt(next, outcome.node)
     for (const completion of outcome.completions) this.#clients.end(next, completion)
     if (observers !== UNOBSERVED) next[at.observers] = observers

@@ -87,13 +87,14 @@ export function activityOf(system: System, taken: Iterable<number>, budgets: rea
     if (sends.length > 0) senders.add(role)
     if (sends.length > 0 || INPUTS.includes(stimulusKind(stimulus))) roles.add(role)
     if (stimulusKind(stimulus) === STIMULUS.invoke) invoked.add(reactions.operations[stimulusOperand(stimulus)]!.id)
-    for (const { operation, type, error } of completions) {
-      const { id, f } = reactions.operations[operation]!
-      const returned = results?.returnedFailures[id]
-      if (returned !== undefined) errors.push({ operation: f, message: returned, isReturned: true, count: 1 })
-      else if (type === 'ok') succeeded.add(f)
-      else if (!succeeded.has(f)) errors.push({ operation: f, message: error ?? type, count: 1 })
-    }
+    for (const completion of completions)
+      for (const { id, f } of reactions.entries.operationsAnsweredBy(completion)) {
+        const { type, error } = completion
+        const returned = results?.returnedFailures[id]
+        if (returned !== undefined) errors.push({ operation: f, message: returned, isReturned: true, count: 1 })
+        else if (type === 'ok') succeeded.add(f)
+        else if (!succeeded.has(f)) errors.push({ operation: f, message: error ?? type, count: 1 })
+      }
   }
   for (const node of cluster.nodes.keys()) add(reactions.start(node))
   for (const id of taken) add(reactions.reaction(id))
@@ -122,13 +123,15 @@ function statementActivityOf({ cluster, locals, messages }: System, reaction: Re
   return [{ succeeded, failed, changed: step.hasChanged ? [server] : [] }]
 }
 
-function leavesOperationWaiting({ cluster, locals }: System, { after, stimulus, completions }: Reaction): boolean {
+function leavesOperationWaiting(
+  { cluster, locals, reactions }: System,
+  { after, stimulus, completions }: Reaction,
+): boolean {
   const { runtime } = cluster.nodes[locals.nodeOf(after)]!.definition
   if (runtime !== undefined) return runtime.isWaiting(locals.stateOf(after) as never)
-  return (
-    stimulusKind(stimulus) === STIMULUS.invoke &&
-    !completions.some(({ operation }) => operation === stimulusOperand(stimulus))
-  )
+  if (stimulusKind(stimulus) !== STIMULUS.invoke) return false
+  const { id } = reactions.operations[stimulusOperand(stimulus)]!
+  return !completions.some(({ entry }) => reactions.entries.at(entry).id === id)
 }
 
 /**

@@ -1,6 +1,6 @@
 /** The fairness labels of the steps of protocols and machines, and their default fairness. */
 
-import { EVENT, KINDS, RECOVERIES } from '../../../kernel/base/events/index.js'
+import { EVENT, KINDS, RECOVERIES, recoveriesNeeded } from '../../../kernel/base/events/index.js'
 import { getOrInsert } from '../../../kernel/base/index.js'
 import { kindOf, operandOf, type System, timerOf } from '../../../kernel/index.js'
 import { timersUnknownTo } from '../../../kernel/internal.js'
@@ -81,8 +81,19 @@ export function fairnessFlaw({ weak = [], strong = [] }: Fairness, { cluster }: 
     ...cluster.timers.names.map((timer) => `timeout ${timer}`),
   ])
   const unknown = [...weak, ...strong].find((kind) => !known.has(kind))
-  if (unknown === undefined) return undefined
+  if (unknown === undefined) return strong.includes('invoke') ? strongInvocationFlaw(cluster) : undefined
   if (Object.hasOwn(EVENT, unknown) || unknown === 'drop')
     return `expected fairness of steps (${STEPS.join(', ')}) or of recoveries (${RECOVERIES.join(', ')}), got ${unknown}: faults are never fair`
   return `expected fairness of kinds of step (${[...known].join(', ')}), got ${unknown}`
+}
+
+/**
+ * An invocation counts as disabled while some option is blocked. That is exact for weak fairness. Strong fairness would have to
+ * know whether it is the same option all the time, which is in doubt only if nodes can stop again and again.
+ */
+function strongInvocationFlaw({ clients, budgets }: System['cluster']): string | undefined {
+  const stopsForever = RECOVERIES.some((name) => name !== 'heal' && recoveriesNeeded(budgets, name) === Infinity)
+  const mixed = clients.flat().find(({ options }) => new Set(options.map(({ nodes }) => nodes.join())).size > 1)
+  if (!stopsForever || mixed === undefined) return undefined
+  return `expected weak fairness of invoke, or finitely many crashes and pauses, since the options of operation ${mixed.id} (anyOf) go to different nodes, got strong fairness`
 }

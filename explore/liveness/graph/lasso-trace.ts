@@ -2,6 +2,7 @@
 
 import { isPersistence } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyView, KernelBug, systemKind, viewOf } from '../../../kernel/index.js'
+import { listedRun } from '../../../kernel/internal.js'
 import type { LivenessProperty } from '../../../properties/internal.js'
 import {
   type ExplanationSentence,
@@ -9,7 +10,14 @@ import {
   type SentencePart,
   type TraceExplanation,
 } from '../../../traces/explanation/index.js'
-import { recordTrace, replayTrace, type Trace, traceProperty } from '../../../traces/index.js'
+import {
+  recordTrace,
+  replayTrace,
+  type Trace,
+  traceProperty,
+  type UnshrunkScenario,
+  unshrunkScenarioOf,
+} from '../../../traces/index.js'
 import { withoutStartStep } from '../../../traces/machine/index.js'
 import {
   downNodeSentences,
@@ -25,11 +33,13 @@ import { lassoFlaw, lassoPathOf, type RunValidator, runValidatorsOf } from './la
 import { unforcedStepSentences } from './unforced-steps.js'
 
 export function lassoTrace(
-  lasso: LassoRun,
+  found: LassoRun,
   declared: LivenessProperty<AnyView>,
   modelFile: string | null,
-  origin: Trace['origin'] = { seed: null, run: null, steps: lasso.run.length },
+  origin: Trace['origin'] = { seed: null, run: null, steps: found.run.length },
+  unshrunk: UnshrunkScenario = unshrunkScenarioOf(found.run.system),
 ): Trace {
+  const lasso = { ...found, run: listedRun(found.run) }
   const { run, start, isShortest = false } = lasso
   const { property } = violatedInstance(lasso, declared)
   const trace = recordTrace(run, {
@@ -37,6 +47,7 @@ export function lassoTrace(
     property: traceProperty(property),
     minimality: isShortest ? 'shortest' : lasso.isMinimal ? '1-minimal' : 'unshrunk',
     origin,
+    unshrunk,
     ...guardedFields(() => ({
       ...explainLasso(lasso, property),
       ...traceReads(run, (view) => [property.from?.(view), property.holds(view)]),

@@ -17,13 +17,16 @@ import {
   type System,
   toJson,
 } from '../../../kernel/index.js'
-import { KINDS, losingNodeOf, sortInFlight } from '../../../kernel/system/index.js'
+import { hasBlockedOption, KINDS, losingNodeOf, sortInFlight } from '../../../kernel/system/index.js'
 import type { RelativeView } from '../../../properties/internal.js'
 import { ClusterSpace } from '../../state-space/cluster-space.js'
 import { runTo } from '../../state-space/path.js'
 import type { States } from '../../state-space/states.js'
 import type { FairnessLabel } from './fairness.js'
 import { fairnessLabelOf } from './labels.js'
+
+/** The key of a label that no fairness covers. Other keys are events, and so not negative. */
+const UNFORCED_INVOCATION = -1
 
 export class StateEquivalence {
   readonly labels: FairnessLabel[] = []
@@ -119,7 +122,12 @@ export class StateEquivalence {
     const losing = losingNodeOf(this.system, state, event)
     if (losing >= 0) return this.label(state, eventOf(EVENT.crash, losing))
     const kind = kindOf(event)
-    if (kind === EVENT.invoke) return this.#labelId(eventOf(kind, clientOf(event)), event)
+    if (kind === EVENT.invoke) {
+      const client = clientOf(event)
+      // The client may want an option that no node can take now, so fairness does not force it to invoke another.
+      if (hasBlockedOption(this.system, state, client)) return this.#labelId(UNFORCED_INVOCATION, event)
+      return this.#labelId(eventOf(kind, client), event)
+    }
     if (this.view === undefined || KINDS[kind]!.of !== 'message') return this.#labelId(event, event)
     return this.#labelId(eventOf(kind, this.#envelopeKey(state, operandOf(event), this.#base!.of(state))), event)
   }
@@ -127,7 +135,8 @@ export class StateEquivalence {
   #labelId(key: number, event: number): number {
     let id = this.#labelIds.get(key)
     if (id === undefined) {
-      id = this.labels.push(fairnessLabelOf(this.system, event)) - 1
+      const label = fairnessLabelOf(this.system, event)
+      id = this.labels.push(key === UNFORCED_INVOCATION ? { ...label, kinds: [] } : label) - 1
       this.#labelIds.set(key, id)
     }
     return id

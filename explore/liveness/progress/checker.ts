@@ -172,6 +172,7 @@ export class ProgressChecker {
         yield* pending
       },
       poll,
+      limit === undefined,
     )
     if (limit !== undefined || frontier.size === 0 || isViolated()) return
     const steps = Math.min(WALK_STEPS.max, WALK_STEPS.perState * states, WALK_STEPS.perAllowedState * statesMax)

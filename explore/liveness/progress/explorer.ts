@@ -59,19 +59,27 @@ export class ContinuationExplorer {
     if (this.#reaching.has(start)) return true
     const path = [start]
     const isReached = this.#extend(path, stepsMax)
-    if (isReached) for (const state of path) this.#reaching.add(state)
+    if (isReached) for (const state of path) this.#remember(state)
     return isReached
   }
 
   /** Finds goals that need a rare order of events, and proofs that there is none. */
   search(start: State, statesMax: number): GoalReachability {
     const result = this.#breadthFirst(start, statesMax)
-    if (result === 'reachable') this.#reaching.add(start)
+    if (result === 'reachable') this.#remember(start)
     return result === 'not-found' && this.#isUnreachableWithAnyMessages(start, statesMax / 2) ? 'unreachable' : result
   }
 
+  #remember(state: State): void {
+    if (this.continuation.isIndependentOfListing(state)) this.#reaching.add(state)
+  }
+
+  #isMet(state: State): boolean {
+    return this.#goal.isMet(state, this.continuation.listing)
+  }
+
   #isKnownToReach(state: State): boolean {
-    return this.#reaching.has(state) || (this.#goal.isMet(state) && (this.#persistence?.isStable(state) ?? true))
+    return this.#reaching.has(state) || (this.#isMet(state) && (this.#persistence?.isStable(state) ?? true))
   }
 
   /** Appends the states of the walk to `path`, and returns whether the last one reaches the goal. */
@@ -142,7 +150,7 @@ export class ContinuationExplorer {
       const emptied = state.slice(0, at.network)
       if (!seen.add(emptied)) return true
       found.push({ state: emptied, tried: -1 })
-      return !this.#goal.isMet(emptied) && !this.#hasOutgrown(start, emptied, found.length)
+      return !this.#isMet(emptied) && !this.#hasOutgrown(start, emptied, found.length)
     }
     if (!add(start)) return false
     for (let steps = 0; found.some(({ tried }) => tried < envelopes.length); )

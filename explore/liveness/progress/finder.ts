@@ -5,7 +5,7 @@ import type { AnyProperty } from '../../../properties/index.js'
 import type { Judge } from '../../judging/judge.js'
 import { isWaitingForTime, progressGoal, terminationGoal } from './goal.js'
 import { ProgressProbe } from './probe.js'
-import { continueStall, isProvedStall } from './stall.js'
+import { continueStall, isProvedStall, listedStall } from './stall.js'
 
 /** A reachable state, in which a liveness property must be pending, and a way to build a run that leads to it. */
 export interface StallCandidate {
@@ -47,7 +47,7 @@ export function findStalls<Candidate extends StallCandidate>(
     let tried = 0
     for (const { candidate, error } of filterStalled(judge, [property], candidates(), isComplete)) {
       const run = candidate.run()
-      const isProved = isProvedStall(continueStall(run, property))
+      const isProved = isProvedStall(continueStall(listedStall(run, property), property))
       if (isProved || tried === 0)
         stalls.set(property.name, { candidate, run, isProved, ...(error !== undefined && { error }) })
       if (isProved || ++tried === UNPROVED_MAX) break
@@ -62,8 +62,9 @@ function* filterStalled<Candidate extends StallCandidate>(
   candidates: Iterable<Candidate>,
   isComplete: boolean,
 ): Generator<{ readonly candidate: Candidate; readonly error: string | undefined }> {
-  const strict = new ProgressProbe(judge, progressGoal(properties))
-  const lenient = new ProgressProbe(judge, terminationGoal(properties))
+  const workloads = isComplete ? 'all' : 'some'
+  const strict = new ProgressProbe(judge, progressGoal(properties), 'full', workloads)
+  const lenient = new ProgressProbe(judge, terminationGoal(properties), 'full', workloads)
   for (const candidate of candidates) {
     // A violation that lies beyond a limit on steps or states is left to a search that gets there, and finds the shortest.
     const probe = isComplete || isAtBound(judge, properties, candidate.state) ? strict : lenient

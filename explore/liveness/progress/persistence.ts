@@ -29,8 +29,8 @@ export class PersistenceTest {
     const path = [start]
     const isStable = this.#walk(path)
     // The later states of a walk were observed for fewer steps.
-    if (isStable) for (const state of path.slice(0, STABLE_STEPS / 2)) this.#stable.add(state)
-    else for (const state of path) this.#unstable.add(state)
+    const [known, states] = isStable ? [this.#stable, path.slice(0, STABLE_STEPS / 2)] : [this.#unstable, path]
+    for (const state of states) if (this.continuation.isIndependentOfListing(state)) known.add(state)
     return isStable
   }
 

@@ -1,8 +1,10 @@
 /** Decides whether the fault-free continuation of a state can reach a goal. */
 import { catchModelError, ModelError, type State } from '../../../kernel/index.js'
+import type { Listing } from '../../../kernel/system/index.js'
 import type { Judge } from '../../judging/judge.js'
 import { ContinuationExplorer, type GoalReachability } from './explorer.js'
 import type { ProgressGoal } from './goal.js'
+import { listingsFrom, type ProbedWorkloads } from './listings.js'
 
 /** The steps of a walk, and the states of a search, in successive rounds. */
 const EFFORTS = [64, 512, 8_192]
@@ -19,7 +21,12 @@ export class ProgressProbe {
   #usesLongWalks: boolean
 
   /** A `quick` probe skips the last round, and only a `full` one takes the long walk. */
-  constructor(judge: Judge, goalFor: (judge: Judge) => ProgressGoal, effort: ProbeEffort = 'full') {
+  constructor(
+    judge: Judge,
+    goalFor: (judge: Judge) => ProgressGoal,
+    effort: ProbeEffort = 'full',
+    readonly workloads: ProbedWorkloads = 'all',
+  ) {
     const goal = goalFor(judge)
     this.#explorer = new ContinuationExplorer(judge.system, goal)
     const isProgram = judge.system.cluster.protocol.definition.runtime !== undefined
@@ -34,7 +41,19 @@ export class ProgressProbe {
 
   /** A step that fails with a model error is not taken. That neither reaches the goal nor proves it unreachable. */
   probe(state: State): GoalReachability {
+    const listings = listingsFrom(this.#explorer.system, state, this.workloads)
+    if (listings.length === 0) return this.probeIn(state, undefined)
+    for (const listing of listings) {
+      const result = this.probeIn(state, listing)
+      if (result !== 'reachable') return result
+    }
+    return 'reachable'
+  }
+
+  /** Like `probe`, in one listed workload of an open one. */
+  probeIn(state: State, listing: Listing | undefined): GoalReachability {
     const explorer = this.#explorer
+    explorer.continuation.listing = listing
     explorer.forgetFailures()
     const result = catchModelError(() => this.#probe(explorer.continuation.enter(state)))
     if (!(result instanceof ModelError)) return result

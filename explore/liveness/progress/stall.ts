@@ -2,7 +2,7 @@
 import { EVENT, KINDS } from '../../../kernel/base/events/index.js'
 import { isLiveness, isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, isQuiescent, kindOf, Run, replayExactly, timerOf } from '../../../kernel/index.js'
-import { ticksUntilWork, undecidedWaitIn } from '../../../kernel/internal.js'
+import { listedRun, ticksUntilWork, undecidedWaitIn } from '../../../kernel/internal.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { shrinkRun } from '../../../traces/index.js'
 import { Judge } from '../../judging/judge.js'
@@ -10,6 +10,7 @@ import { isTimeEvent } from '../../state-space/continuation.js'
 import { type LassoRun, withoutTimeoutBound } from '../graph/concretise.js'
 import { lassoFlaw } from '../graph/lasso-run.js'
 import { hasObligation, mayRelyOn, progressGoal, terminationGoal, weakestGoal } from './goal.js'
+import { listingsFrom } from './listings.js'
 import { type ProbeEffort, ProgressProbe } from './probe.js'
 import { StateSet } from './state-set.js'
 
@@ -38,6 +39,8 @@ const WORK_STEPS_MAX = 16
 /** Maximum number of deadlines beyond the horizon that a counterexample waits for, and of ticks until each. */
 const DEADLINES_MAX = 8
 const WAITED_TICKS_MAX = 512
+/** Each workload with an unproved stall costs a probe of full length, so only this many are tried in the hope of a proof. */
+const UNPROVED_WORKLOADS_MAX = 4
 
 /** Whether the run ends in a stalled state. For a `finally`, an undecided wait is one. */
 export const endsInStall = (run: Run, property: AnyProperty, judge: Judge): boolean =>
@@ -57,6 +60,22 @@ function stallTest(
 /** Like `endsInStall` for many runs, except that a run may also finish in a quiescent state that violates a `finally`. */
 export function nonTerminationTest(property: AnyProperty, judge: Judge, effort: ProbeEffort): (run: Run) => boolean {
   return stallTest(property, judge, effort, terminationGoal)
+}
+
+/** Moves a run of an open workload to a listed one in which it is stalled, if possible one in which that can be proved. */
+export function listedStall(run: Run, property: AnyProperty): Run {
+  if (!run.system.cluster.isOpen) return run
+  const system = run.system.copy()
+  const { last } = replayExactly(system, run.schedule()).run
+  const probe = new ProgressProbe(new Judge(system), progressGoal([property]))
+  const unproved: Run[] = []
+  for (const listing of listingsFrom(system, last, 'all')) {
+    if (probe.probeIn(last, listing) === 'reachable') continue
+    const listed = listedRun(run, listing)
+    if (isProvedStall(continueStall(listed, property))) return listed
+    if (unproved.push(listed) === UNPROVED_WORKLOADS_MAX) break
+  }
+  return unproved[0] ?? listedRun(run)
 }
 
 /** The result has tables of its own, so that extending it does not affect the search. */

@@ -10,7 +10,7 @@ import { timeoutsSpentBy } from '../../../kernel/internal.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { instancesOf } from '../../../properties/internal.js'
 import { explanationFields, type SentencePart, type TraceExplanation } from '../../../traces/explanation/index.js'
-import { propertyTitle, recordTrace, type Trace, traceProperty } from '../../../traces/index.js'
+import { propertyTitle, recordTrace, type Trace, traceProperty, unshrunkScenarioOf } from '../../../traces/index.js'
 import { count } from '../../../traces/render/index.js'
 import {
   downNodeSentences,
@@ -34,6 +34,7 @@ import {
   endsInStall,
   isProvedStall,
   isRecovery,
+  listedStall,
   type Stall,
   shrinkStall,
 } from './stall.js'
@@ -48,19 +49,33 @@ interface StallTraceOptions extends ShortestOptions, Pick<Trace['origin'], 'seed
 
 /** `found` ends in a stalled state. The trace has the verdict `unknown` unless the violation is proved. */
 export function stallTrace(
-  found: Run,
+  given: Run,
   property: AnyProperty,
-  { modelFile, unshrunk, shouldStop, seed, run: index, keepsStem }: StallTraceOptions,
+  {
+    modelFile,
+    unshrunk = unshrunkScenarioOf(given.system),
+    shouldStop,
+    seed,
+    run: index,
+    keepsStem,
+  }: StallTraceOptions,
 ): Trace {
+  const found = listedStall(given, property)
   const stall =
     shrinkUndecidedWait(found, property, shouldStop) ??
     (keepsStem ? continueStall(found, property) : shrinkStall(found, property, shouldStop))
   const { run, cycleStart } = stall
   if (cycleStart !== undefined && isLiveness(property))
-    return lassoTrace({ run, start: cycleStart }, property, modelFile, { seed, run: index, steps: run.length })
+    return lassoTrace(
+      { run, start: cycleStart },
+      property,
+      modelFile,
+      { seed, run: index, steps: run.length },
+      unshrunkScenarioOf(given.system),
+    )
   return recordTrace(run, {
     modelFile,
-    ...(unshrunk === undefined ? {} : { unshrunk }),
+    unshrunk,
     property: traceProperty(property),
     ...(isProvedStall(stall) ? {} : { verdict: 'unknown' }),
     ...(cycleStart === undefined ? {} : { lasso: { start: cycleStart } }),

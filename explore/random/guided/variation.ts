@@ -8,6 +8,7 @@ import {
   kindOf,
   nodeOf,
   operandOf,
+  optionOf,
   type Run,
   type State,
   type System,
@@ -74,7 +75,12 @@ export class VariationPolicy implements Policy {
     if (kind === EVENT.timeout) event = timeoutEvent(this.#counterpart(nodeOf(original)), timerOf(original))
     else if (KINDS[kind]!.of === 'node') event = eventOf(kind, this.#counterpart(operand))
     else if (kind === EVENT.invoke && this.#counterpart(nodeOf(original)) !== nodeOf(original))
-      return steps.find((step) => kindOf(step) === kind && nodeOf(step) === this.#counterpart(nodeOf(original)))
+      return steps.find(
+        (step) =>
+          kindOf(step) === kind &&
+          optionOf(step) === optionOf(original) &&
+          nodeOf(step) === this.#counterpart(nodeOf(original)),
+      )
     return steps.includes(event) || faults.includes(event) ? event : undefined
   }
 

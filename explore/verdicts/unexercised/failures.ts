@@ -55,7 +55,9 @@ function failedOperations(
 ): Finding[] {
   const { invoked, succeeded, errors } = observations.activity
   const begun = clients.flat().filter(({ id }) => invoked.includes(id))
-  const names = [...new Set(begun.map(({ f }) => f))].filter((f) => !succeeded.includes(f))
+  const names = [...new Set(begun.flatMap(({ options }) => options.map(({ f }) => f)))].filter(
+    (f) => !succeeded.includes(f),
+  )
   if (names.length === 0) return []
   const [kind, scope] = ['operation', scopeText(observations)] as const
   if (succeeded.length === 0 && errors.length > 0 && !names.some((name) => expected.includes(name))) {

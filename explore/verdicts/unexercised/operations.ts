@@ -30,7 +30,7 @@ function neverInvoked({ clients }: Cluster, observations: ObservedActivity): Une
   const subject = namesText(
     'operation',
     'operations',
-    firsts.map(({ id, f }) => `${id} (${f})`),
+    firsts.map(({ id, options }) => `${id} (${[...new Set(options.map(({ f }) => f))].join(' or ')})`),
   )
   return [
     {
@@ -58,7 +58,10 @@ function neverOverlapped({ clients }: Cluster, observations: ObservedActivity): 
   const operations = clients.flat()
   const isConcurrent = clients.filter((own) => own.length > 0).length > 1
   if (operations.length < 2 || (isConcurrent && observations.activity.hasWaited)) return []
-  const common = { kind: 'concurrency', names: [...new Set(operations.map(({ f }) => f))] } as const
+  const common = {
+    kind: 'concurrency',
+    names: [...new Set(operations.flatMap(({ options }) => options.map(({ f }) => f)))],
+  } as const
   if (!isConcurrent) {
     const message = 'no two operations overlap: the workload has one client; give each client a list of its own'
     return [{ ...common, status: 'impossible', severity: 'info', message }]

@@ -1,4 +1,5 @@
 /** The named schedulers and the default portfolio. */
+import { withDrawnWorkload } from './drawn-workload.js'
 import { late } from './late.js'
 import { pct } from './pct.js'
 import { pos } from './pos.js'
@@ -11,20 +12,21 @@ export type { RandomSource, Scheduler } from './scheduler.js'
 /** No scheduler is best on every bug, so each run draws one from this list. Repeats are weights. */
 const weighted: readonly Scheduler[] = [uniform, uniform, swarm, swarm, swarm, pos, pct(3)]
 
-const portfolio: Scheduler = {
+const portfolio: Scheduler = /* @__PURE__ */ withDrawnWorkload({
   name: 'portfolio',
   begin: (system, random, depthMax) =>
     weighted[random.nextInt(0, weighted.length - 1)]!.begin(system, random, depthMax),
-}
+})
+const lateScheduler: Scheduler = /* @__PURE__ */ withDrawnWorkload(late)
 
 export const schedulers: readonly Scheduler[] = [
   portfolio,
-  uniform,
-  /* @__PURE__ */ pct(2),
-  /* @__PURE__ */ pct(3),
-  pos,
-  swarm,
-  late,
+  /* @__PURE__ */ withDrawnWorkload(uniform),
+  /* @__PURE__ */ withDrawnWorkload(/* @__PURE__ */ pct(2)),
+  /* @__PURE__ */ withDrawnWorkload(/* @__PURE__ */ pct(3)),
+  /* @__PURE__ */ withDrawnWorkload(pos),
+  /* @__PURE__ */ withDrawnWorkload(swarm),
+  lateScheduler,
 ]
 
 export const schedulerNamed = (name: string): Scheduler | undefined => schedulers.find((s) => s.name === name)
@@ -39,4 +41,4 @@ export const FIRST_LATE_RUN = 1_000_000_000
 
 /** The scheduler of the run with this number, and the run's position among those of that scheduler. */
 export const locateRun = (run: number, scheduler: Scheduler | undefined) =>
-  run < FIRST_LATE_RUN ? { scheduler, position: run } : { scheduler: late, position: run - FIRST_LATE_RUN }
+  run < FIRST_LATE_RUN ? { scheduler, position: run } : { scheduler: lateScheduler, position: run - FIRST_LATE_RUN }

@@ -4,6 +4,7 @@ import { canonicalText, type System, toJson } from '../../../kernel/index.js'
 import type { WorkloadOperation } from '../../../kernel/internal.js'
 import { isRequestLine, type RequestDetails } from '../http/request.js'
 import { placeholdersIn } from '../http/saved-values.js'
+import { requestsOf } from './requests.js'
 import type { EndedOperation, OrderPlan } from './serial-runs.js'
 
 export interface RequestAttempt {
@@ -32,7 +33,8 @@ export function statusOf(end: HistoryEvent | undefined): RequestAttempt['status'
 export const operationName = ({ client, position, f }: WorkloadOperation): string =>
   `client${client + 1}#${position + 1} (${f})`
 
-export function attemptsOf({ cluster: { clients } }: System, history: readonly HistoryEvent[]): RequestAttempt[] {
+export function attemptsOf(system: System, history: readonly HistoryEvent[]): RequestAttempt[] {
+  const clients = requestsOf(system)
   return clients.flatMap((operations, client) => {
     // Within a process, invocations and their ends alternate. A client changes its process after `info`.
     const own = history

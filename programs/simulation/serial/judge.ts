@@ -1,4 +1,5 @@
 /** Judges the states of one system by comparison with its serial runs, and records what a pass does not cover. */
+
 import { makeWarning, mergeReservations, type Reservation } from '../../../kernel/guards/index.js'
 import { type AnyView, isQuiescent, type System } from '../../../kernel/index.js'
 import { VIEW_SOURCE, type ViewSource, type WorkloadOperation } from '../../../kernel/internal.js'
@@ -8,6 +9,7 @@ import { attemptsOf, type LogicalRequest, type RequestAttempt, requestOf } from 
 import { type ComparisonSettings, SerialComparison } from './comparison.js'
 import { explainDifference } from './explanation.js'
 import { hasFaults, type ObservedOutcome } from './observed-outcome.js'
+import { requestsOf } from './requests.js'
 import type { SerialRun } from './serial-runs.js'
 import type { SimulatedPrograms } from './simulated-programs.js'
 import { hasDisk, UndecidedComparison } from './stored-data.js'
@@ -153,7 +155,7 @@ export class SerialJudge {
       request.every(({ status }) => status === 'refused') &&
       !run.done.some(({ operation }) => requestOf(requests, operation) === request)
     const refused = requests.filter(isLeftOut).flatMap((request) => request.map(({ operation }) => operation))
-    const writers = this.system.cluster.clients.filter((operations) => operations.some(writes))
+    const writers = requestsOf(this.system).filter((operations) => operations.some(writes))
     const isEveryone = writers.length > 1 && writers.every((own) => own.some((each) => refused.includes(each)))
     if (isEveryone && !hasFaults(this.system) && this.comparison().acceptsSerially(refused))
       this.note(

@@ -3,6 +3,7 @@
  * and no message is in flight. Everything else remains a choice: the replica, the order of messages within an
  * operation, and timers, except that a timer from earlier work does not interrupt later work. Runs that deviate less from a default schedule come first.
  */
+
 import type { HistoryEvent } from '../../../checkers/history/index.js'
 import {
   EVENT,
@@ -16,6 +17,7 @@ import {
 } from '../../../kernel/index.js'
 import type { WorkloadOperation } from '../../../kernel/internal.js'
 import { clientWord } from '../../../kernel/system/index.js'
+import { requestsOf } from './requests.js'
 
 export interface EndedOperation {
   readonly operation: WorkloadOperation
@@ -146,7 +148,7 @@ export class SerialRuns {
    * until the same operations have ended and the nodes rest. It never goes back. Returns `undefined` if it gets stuck.
    */
   repeat({ done, lastStep }: SerialRun, start: State, variation: RunVariation): SerialRun | undefined {
-    const order = done.map(({ operation: { client, position } }) => this.system.cluster.clients[client]![position]!)
+    const order = done.map(({ operation: { client, position } }) => requestsOf(this.system)[client]![position]!)
     let script: SerialStep[] = []
     for (let step = lastStep; step !== undefined; step = step.previous) script.push(step)
     let run: PartialRun | undefined = this.begin(start, NO_EARLY_TIMERS)

@@ -1,4 +1,5 @@
 /** Repeats a serial run, step by step, with other randomness, other clocks or other sequences. */
+
 import { ModelError, type State } from '../../../kernel/index.js'
 import type { WorkloadOperation } from '../../../kernel/internal.js'
 import { restingNodesOf } from '../../../kernel/system/index.js'
@@ -7,6 +8,7 @@ import type { ServerVariation } from '../servers/driver.js'
 import { serverGraphAt } from '../servers/role.js'
 import { type ServerState, ServerTransition } from '../servers/server-transition.js'
 import type { ValueOrigin } from './generated-values.js'
+import { requestsOf } from './requests.js'
 import type { SerialRun } from './serial-runs.js'
 import { SerialWorld } from './serial-world.js'
 
@@ -76,7 +78,7 @@ export function twinOf(base: SerialWorld, original: SerialRun, experiment: TwinE
       },
       beginOperation(before: State, operation: WorkloadOperation): State {
         if (streams !== 'per-request') return before
-        const seed = copy.cluster.clients.flat().indexOf(operation) + 1
+        const seed = requestsOf(copy).flat().indexOf(operation) + 1
         if (isSeeded) state.seed = seed
         return varyServers(world, before, () => `reseed ${seed}`)
       },

@@ -53,15 +53,19 @@ function renamingFor(system: System, permutation: Permutation, ignoresConfig: bo
 }
 
 /** Whether the configuration and the workload are invariant under the renaming, including the order of lists. */
-function preservesConfig({ cluster }: System, { rename, permutation }: NodeRenaming, isWorkloadOnly: boolean): boolean {
+function preservesConfig(
+  { cluster, reactions }: System,
+  { rename, permutation }: NodeRenaming,
+  isWorkloadOnly: boolean,
+): boolean {
   const isSame = (value: unknown) => canonicalText(toJson(rename(value))) === canonicalText(toJson(value))
-  const preservesTargets = cluster.clients
-    .flat()
-    .every(({ nodes }) => nodes.every((node) => nodes.includes(permutation[node]!)))
+  const preservesTargets = reactions.operations.every(({ nodes }) =>
+    nodes.every((node) => nodes.includes(permutation[node]!)),
+  )
   return (
     (isWorkloadOnly || isSame(cluster.config)) &&
     preservesTargets &&
-    cluster.clients.flat().every(({ invocation }) => isSame(invocation))
+    reactions.operations.every(({ invocation }) => isSame(invocation))
   )
 }
 

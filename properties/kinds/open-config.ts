@@ -1,0 +1,55 @@
+/** The configuration as the conditions of properties see it, if the workload is open. */
+import { getOrInsert } from '../../kernel/base/index.js'
+import { type AnyProtocol, ModelError } from '../../kernel/index.js'
+import { guardOpenEntries, isOpenEntry } from '../../kernel/internal.js'
+
+const knownConfigs = new WeakMap<AnyProtocol, WeakMap<object, object>>()
+
+/**
+ * A condition that reads operations from the configuration would skip or excuse properties for the wrong workload. So it cannot
+ * read an `{ anyOf }` as one operation, nor a list of operations that an open workload has replaced.
+ */
+export function configForConditions(protocol: AnyProtocol, config: object): object {
+  const known = getOrInsert(knownConfigs, protocol, () => new WeakMap<object, object>())
+  return getOrInsert(known, config, () => guardReplacedOperations(protocol, guardOpenEntries(config)))
+}
+
+const isOperationLists = (value: unknown): boolean =>
+  Array.isArray(value) &&
+  value.every(Array.isArray) &&
+  value.flat().some((item) => Object.keys(item ?? {}).includes('f'))
+
+function guardReplacedOperations({ name, definition }: AnyProtocol, config: object): object {
+  const unread = new Set(Object.entries(config).flatMap(([field, value]) => (isOperationLists(value) ? field : [])))
+  if (unread.size === 0) return config
+  const recording = new Proxy(
+    { ...config },
+    {
+      get(target, field) {
+        unread.delete(field as string)
+        return Reflect.get(target, field)
+      },
+    },
+  )
+  if (!hasOpenWorkload(() => definition.workload(recording as never)) || unread.size === 0) return config
+  const guarded = { ...config }
+  for (const field of unread) {
+    const get = (): never => {
+      throw new ModelError(
+        name,
+        `expected the workload to be config.${field}, since the suite's conditions read that, got another one with anyOf; check it with properties that do not read config.${field}`,
+      )
+    }
+    Object.defineProperty(guarded, field, { get, enumerable: false })
+  }
+  return guarded
+}
+
+function hasOpenWorkload(workloadOf: () => unknown): boolean {
+  try {
+    return (workloadOf() as unknown[][]).flat().some(isOpenEntry)
+  } catch {
+    // Building the cluster reports this error, with its location.
+    return false
+  }
+}
