@@ -1,7 +1,8 @@
 /** Finds, shrinks and records the violations of a changed model. Its properties share the systems of the smaller workloads. */
 import { getOrInsert } from '../../../kernel/base/index.js'
 import { isLiveness } from '../../../kernel/base/property-kinds/index.js'
-import { catchModelError, type Run, System } from '../../../kernel/index.js'
+import { catchModelError, type Run, replayEnabled, System } from '../../../kernel/index.js'
+import { listedRun } from '../../../kernel/internal.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { systemOf, type Trace, type TraceOrigin, traceKind, unshrunkScenarioOf } from '../../../traces/index.js'
 import { failingWithout, shrinkRun, shrinkWithScenario } from '../../../traces/shrink/index.js'
@@ -10,7 +11,7 @@ import { simplerDeclarationFor } from '../../counterexamples/simplification.js'
 import { Judge } from '../../judging/judge.js'
 import { checkedTrace } from '../../judging/recorded.js'
 import { lassoTrace } from '../../liveness/graph/index.js'
-import { stallTrace } from '../../liveness/progress/index.js'
+import { listedStall, stallTrace } from '../../liveness/progress/index.js'
 import {
   conditionsOfViolation,
   isConfirmed,
@@ -35,9 +36,18 @@ export class ChangedModel {
     return getOrInsert(this.#judges, system, () => new Judge(system))
   }
 
+  /** The violation has a listed workload, so that the base is given the same operations and no others. */
   violationIn(run: Run, property: AnyProperty): ViolatingRun | undefined {
     const finders = getOrInsert(this.#finders, run.system, () => new Map<AnyProperty, ViolationFinder>())
-    return getOrInsert(finders, property, () => violationFinder(this.#judgeOf(run), property))(run)
+    const violation = getOrInsert(finders, property, () => violationFinder(this.#judgeOf(run), property))(run)
+    return violation && run.system.cluster.isOpen ? this.#listed(violation) : violation
+  }
+
+  #listed(violation: ViolatingRun): ViolatingRun {
+    const { type, property } = violation
+    const run = type === 'stall' ? listedStall(violation.run, property) : listedRun(violation.run)
+    const stem = type === 'lasso' ? replayEnabled(this.#bounded(run.system), run.schedule()) : run
+    return { ...violation, run, stem }
   }
 
   violationOfTrace(trace: Trace, property: AnyProperty): ViolatingRun {
@@ -107,19 +117,19 @@ export class ChangedModel {
   }
 
   traceOf({ type, run, cycleStart, property }: ViolatingRun, origin: TraceOrigin, modelFile: string | null): Trace {
-    if (type === 'stall') return stallTrace(run, property, { ...origin, modelFile, keepsStem: true })
-    if (isLiveness(property))
-      return lassoTrace({ run, start: cycleStart! }, property, modelFile, {
-        ...origin,
-        steps: Math.max(origin.steps, run.length),
-      })
+    const unshrunk = unshrunkScenarioOf(this.requested.system)
+    if (type === 'stall') return stallTrace(run, property, { ...origin, modelFile, unshrunk, keepsStem: true })
+    if (isLiveness(property)) {
+      const steps = Math.max(origin.steps, run.length)
+      return lassoTrace({ run, start: cycleStart! }, property, modelFile, { ...origin, steps }, unshrunk)
+    }
     const judge = this.#judgeOf(run)
     const shorter = failingWithout(run, (each) => judge.failsAt(each, property), { shouldStop: this.shouldStop })
     const isMinimal = shorter?.every((each) => each === null) === true
     return checkedTrace(run, property, judge, {
       modelFile,
       origin,
-      unshrunk: unshrunkScenarioOf(this.requested.system),
+      unshrunk,
       minimality: isMinimal ? '1-minimal' : 'unshrunk',
       ...(isMinimal && { needs: run.choices.map((_, i) => i + 1) }),
     })
