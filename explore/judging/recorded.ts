@@ -29,6 +29,7 @@ import {
 } from '../../traces/index.js'
 import { withoutStartStep } from '../../traces/machine/index.js'
 import {
+  blockedClientSentences,
   downNodeSentences,
   guardedFields,
   lastChanges,
@@ -108,6 +109,7 @@ export function violationSentences(run: Run, property: AnyProperty, judge: Judge
   if (isHistoryProperty(property)) return withDistinctValues(() => explainHistory(run, property.checker))
   return [
     ...explainPredicate(run, property, judge),
+    ...blockedClientSentences(run, property),
     ...downNodeSentences(run, property, readerOf(run, property, judge)),
   ]
 }

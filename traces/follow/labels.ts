@@ -47,9 +47,22 @@ export function labelsOf(run: Run): LabelledEvent[] {
 export const labelsOfTrace = (trace: Trace, follower: System): LabelledEvent[] =>
   traceKind(trace).storesSchedule ? labelsOfSchedule(trace) : labelsOfStates(trace, follower)
 
-function labelsOfSchedule({ initially, steps }: Trace): LabelledEvent[] {
-  let inFlight = initially?.sent ?? []
-  return steps.map(({ event, message, sent, lost }) => {
+/** The options of an open workload may differ in fields that only the trace's workload has, so its invocations get those. */
+function eventsOf({ steps, workload, clients }: Trace): ScheduledEvent[] {
+  const left = workload?.of.workloads === undefined ? [] : workload.operations.map((operations) => [...operations])
+  return steps.map(({ event }) => {
+    const declared = event.type === 'invoke' ? left[clients.indexOf(event.client)]?.shift() : undefined
+    if (declared === undefined) return event
+    const { at: _, ...operation } = declared as { readonly f: string; readonly at?: Json }
+    return { ...event, operation }
+  })
+}
+
+function labelsOfSchedule(trace: Trace): LabelledEvent[] {
+  const events = eventsOf(trace)
+  let inFlight = trace.initially?.sent ?? []
+  return trace.steps.map(({ message, sent, lost }, i) => {
+    const event = events[i]!
     const own = inFlight.find(({ id }) => id === message)
     const similar = inFlight.filter(
       ({ from, to, body }) => from === own?.from && to === own.to && typeOf(body) === typeOf(own.body),

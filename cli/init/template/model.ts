@@ -70,12 +70,15 @@ const store = role({
 
 // 3. The protocol: the cluster, the client workload, and the fault budgets of one run.
 
+/** A client may read or write. Each write has its own value, so that a read shows which one it saw. */
+const readOrWrite = (value: number) => ({ anyOf: [{ f: 'read' }, { f: 'write', value }] }) as const
+
 const retryingRegister = protocol({
   name: 'retrying-register',
   roles: { gateway, store },
   cluster: () => ({ gateway: 1, store: 1 }),
   configs: { default: {} },
-  workload: () => [[{ f: 'write', value: 1 }], [{ f: 'write', value: 2 }, { f: 'read' }]], // two clients
+  workload: () => [[readOrWrite(1)], [readOrWrite(2), readOrWrite(3)]], // two clients, with one and two operations
   faults: { loss: 1, crash: 1, restart: 1 },
   bounds: { timeout: 2 },
 })

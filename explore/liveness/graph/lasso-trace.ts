@@ -20,6 +20,7 @@ import {
 } from '../../../traces/index.js'
 import { withoutStartStep } from '../../../traces/machine/index.js'
 import {
+  blockedClientSentences,
   downNodeSentences,
   guardedFields,
   traceReads,
@@ -83,6 +84,7 @@ export function explainLasso(lasso: LassoRun, declared: LivenessProperty<AnyView
     ...state,
     cycle,
     ...unforcedStepSentences(validator, lassoPathOf(lasso, validator.steps)),
+    ...blockedClientSentences(run, property),
     ...downNodeSentences(run, property, property.holds),
   ])
 }

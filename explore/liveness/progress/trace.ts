@@ -13,6 +13,7 @@ import { explanationFields, type SentencePart, type TraceExplanation } from '../
 import { propertyTitle, recordTrace, type Trace, traceProperty, unshrunkScenarioOf } from '../../../traces/index.js'
 import { count } from '../../../traces/render/index.js'
 import {
+  blockedClientSentences,
   downNodeSentences,
   guardedFields,
   traceReads,
@@ -180,6 +181,7 @@ function explainStall(stall: Stall, property: PredicateProperty): Required<Trace
       () => customExplanation(run, property) ?? state,
       () => state,
     ),
+    ...blockedClientSentences(run, property),
     ...downNodeSentences(run, property, property.holds),
   ])
 }
