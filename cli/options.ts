@@ -32,7 +32,7 @@ export const INIT_OPTIONS = {
 
 export const LIST_OPTIONS = {
   modelFile: flagOnly(path, 'list the suites of this file'),
-  markdown: flagOnly(boolean, 'print Markdown, with bounds, state counts and the strongest levels that hold', {
+  markdown: flagOnly(boolean, 'print Markdown, with settings, bounds, expected violations and state counts', {
     conflicts: { json: true },
   }),
 }

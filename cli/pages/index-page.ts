@@ -33,7 +33,7 @@ import {
 } from '../../runner/summary/index.js'
 import { findTitle, propertyTitle } from '../../traces/index.js'
 import { count } from '../../traces/render/index.js'
-import { summariseExpectations } from '../text/expectations.js'
+import { levelsReason, passedLevelsText } from '../text/expectations.js'
 import { assumesText, provedScopeTexts, uncheckedLead, uncheckedSettings } from '../text/scope-text.js'
 import { asset, isolatedHtml, page } from './html.js'
 import { linkTo, propertiesHtml, propertyGroupHtml, type RunLinks, row, verdictLine } from './index-properties.js'
@@ -258,8 +258,7 @@ function bugRow(outcome: TargetOutcome, runs: RunLinks): string {
 function configRow(outcome: TargetOutcome): string {
   const { target } = outcome
   const strongest = strongestPassed(outcome)
-  const because =
-    typeof target.config === 'string' ? summariseExpectations(target.suite, target.config).because : undefined
+  const because = typeof target.config === 'string' ? levelsReason(target.suite, target.config) : undefined
   const searched = searchedText(outcome)
   const sentences = [
     `${count(outcome.runs, 'run')}, ${count(outcome.steps, 'step')}`,
@@ -271,7 +270,7 @@ function configRow(outcome: TargetOutcome): string {
     ...(strongest === undefined
       ? []
       : [
-          `strongest ${strongest.lattice}: ${strongest.levels.join(', ') || 'none'}${because === undefined ? '' : ` (${because})`}`,
+          `strongest ${strongest.lattice}: ${passedLevelsText(strongest)}${because === undefined ? '' : ` (${because})`}`,
         ]),
   ]
   return row(isolatedHtml(configName(target)), sentences.map((text) => `<p>${isolatedHtml(text)}</p>`).join(''))

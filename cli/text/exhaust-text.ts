@@ -50,7 +50,7 @@ import { type Extent, extentLines } from './extent-text.js'
 import { neverRanLine } from './never-ran-text.js'
 import { resumeStep, stepsThatCheck } from './next-commands.js'
 import { saidAbove } from './said-above.js'
-import { scopeSentence } from './scope-sentence.js'
+import { scopeLines } from './scope-lines.js'
 import { sampledProgress } from './scope-text.js'
 import { scriptRuns, scriptsText } from './script-text.js'
 import type { Style } from './style.js'
@@ -126,7 +126,7 @@ function searchExtent(
   const handlersNever = report.never.handlersNever.filter((name) => !hasRunLater(outcome.laterSearches, name))
   const neverRan = advises ? neverRanLine(target, isVerbose() ? [] : handlersNever, unreached, style) : []
   return {
-    scope: [scopeSentence([{ target, budgets: coveredBudgets(report.budgets, outcome) }]) ?? ''],
+    scope: scopeLines([{ target, budgets: coveredBudgets(report.budgets, outcome) }]),
     assumes: [assumptionPhrases([searchAssumptions(outcome)]).join('; ')],
     checked,
     notChecked: [gaps.join('; '), ...neverRan],

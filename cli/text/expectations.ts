@@ -2,31 +2,27 @@
 
 import type { PropertyVerdict } from '../../explore/index.js'
 import { type AnyProperty, expectationOf, propertiesFor, type Suite } from '../../properties/index.js'
-import { expectationIn } from '../../properties/internal.js'
-import { levelsAmong, type Strongest, strongestOf } from '../../properties/oracles/lattices/index.js'
+import { type Expected, expectationIn } from '../../properties/internal.js'
+import { levelsAmong, type Strongest, weakestAmong } from '../../properties/oracles/lattices/index.js'
 import { inheritedText } from '../../runner/counterexamples/index.js'
 import { expectedViolationReason, type Target } from '../../runner/loading/index.js'
 import { propertyTitle } from '../../traces/index.js'
+import { count } from '../../traces/render/index.js'
 
-export interface ExpectedSummary {
-  /** The strongest levels that are expected to hold, if the suite checks any. */
-  readonly strongest: Strongest | undefined
-  /** Why no stronger level holds. */
-  readonly because: string | undefined
-  /** The properties that are expected to be violated, except levels. */
-  readonly refuted: readonly AnyProperty[]
-}
+/** Why the suite expects levels to be violated in this configuration, if it does. */
+export const levelsReason = (suite: Suite, config: string): string | undefined =>
+  levelsAmong(propertiesFor(suite, config)).find((level) => expectationOf(level, config) === 'refuted')?.refuted?.[
+    config
+  ]
 
-export function summariseExpectations(suite: Suite, config: string): ExpectedSummary {
-  const properties = propertiesFor(suite, config)
-  const levels = levelsAmong(properties)
-  const isRefuted = (property: AnyProperty) => expectationOf(property, config) === 'refuted'
-  const holds = (property: AnyProperty) => expectationIn(suite, property, config).type === 'holds'
-  return {
-    strongest: strongestOf(properties.map((property) => ({ ...property, holds: holds(property) }))),
-    because: levels.find(isRefuted)?.refuted?.[config],
-    refuted: properties.filter((property) => isRefuted(property) && !levels.includes(property)),
-  }
+/** The weakest levels with this expectation stand for the rest. Example: `'causal' and 2 stronger levels`. */
+export function levelsText(suite: Suite, config: string, type: Expected['type']): string | undefined {
+  const levels = levelsAmong(propertiesFor(suite, config))
+  const some = levels.filter((level) => expectationIn(suite, level, config).type === type)
+  if (some.length === 0) return undefined
+  const weakest = weakestAmong(levels, some).map((level) => `'${level}'`)
+  const stronger = some.length - weakest.length
+  return weakest.join(', ') + (stronger === 0 ? '' : ` and ${count(stronger, 'stronger level')}`)
 }
 
 /** The named configurations in which the property has this expectation, each with the reason. */
@@ -40,39 +36,36 @@ export const reasonsByConfig = (
     return expected.type === type ? [[config, expected.because]] : []
   })
 
-/** Examples: `consistency: causal`, `isolation: none`. */
-export function strongestText({ lattice, levels }: Strongest): string {
-  return `${lattice}: ${levels.length === 0 ? 'none' : levels.join(', ')}`
-}
+/** Other operations may violate a level that these passed. Examples: `causal, for this workload`, `none`. */
+export const passedLevelsText = ({ levels }: Strongest): string =>
+  levels.length === 0 ? 'none' : `${levels.join(' and ')}, for this workload`
 
 export function partitionLevels({ properties }: Suite) {
   const levels = levelsAmong(properties)
   return { levels, others: properties.filter((property) => !levels.includes(property)) }
 }
 
-const STRONGEST_LEVELS = ['linearizable', 'strict-serializable']
+const EXCEPTIONS = [
+  ['violated', 'expected to violate'],
+  ['may-be-violated', 'may violate'],
+  ['undeclared', 'no expectation for'],
+] as const
 
-const holdsAtEveryLevel = ({ levels }: Strongest): boolean => levels.some((level) => STRONGEST_LEVELS.includes(level))
-
-const EXCEPTIONS = {
-  violated: 'expected to violate',
-  'may-be-violated': 'may violate',
-  undeclared: 'no expectation for',
-}
-
-/** What the suite declares for a configuration. Example: `expected to violate 'agreement'`. */
+/**
+ * What the suite declares for a configuration. Example: `expected to violate 'agreement'`. It names no level that holds, which a
+ * reader would credit to the design, although it may hold only for the few operations of this configuration.
+ */
 export function expectationText(suite: Suite, config: string): string {
-  const { strongest } = summariseExpectations(suite, config)
-  const { levels } = partitionLevels(suite)
-  const others = propertiesFor(suite, config).filter((property) => !levels.includes(property))
-  const exceptions = Object.entries(EXCEPTIONS).flatMap(([type, lead]) => {
-    const some = others.filter((property) => expectationIn(suite, property, config).type === type)
-    return some.length === 0 ? [] : `${lead} ${some.map((property) => `'${propertyTitle(property)}'`).join(', ')}`
+  const properties = propertiesFor(suite, config)
+  const levels = levelsAmong(properties)
+  const exceptions = EXCEPTIONS.flatMap(([type, lead]) => {
+    const titles = properties
+      .filter((property) => !levels.includes(property) && expectationIn(suite, property, config).type === type)
+      .map((property) => `'${propertyTitle(property)}'`)
+    const names = titles.concat(levelsText(suite, config, type) ?? [])
+    return names.length === 0 ? [] : `${lead} ${names.join(', ')}`
   })
-  if (strongest === undefined) return exceptions.join('; ') || 'expected to pass'
-  if (exceptions.length === 0 && holdsAtEveryLevel(strongest))
-    return `expected to pass, with ${strongestText(strongest)}`
-  return [...exceptions, `strongest expected ${strongestText(strongest)}`].join('; ')
+  return exceptions.join('; ') || 'expected to pass'
 }
 
 /** Example: ` (inherited from quorum-store)`. Empty if the expectation is the suite's own. */

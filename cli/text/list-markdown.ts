@@ -1,6 +1,6 @@
 /** `faultline list --markdown`: the catalogue as Markdown, with the recorded results of exhaustive searches. */
 import { BUDGETS, type Budgets, System } from '../../kernel/index.js'
-import type { AnyProperty, Suite } from '../../properties/index.js'
+import { type AnyProperty, expectationOf, propertiesFor, type Suite } from '../../properties/index.js'
 import {
   type Exhaustive,
   exhaustiveSystem,
@@ -9,10 +9,13 @@ import {
   isProvedByDeclaredSearch,
   recordedProofOf,
 } from '../../properties/internal.js'
+import { levelsAmong } from '../../properties/oracles/lattices/index.js'
 import { findTitle, propertyTitle } from '../../traces/index.js'
 import { withCommas } from '../../traces/render/index.js'
 import { FAMILY_PROTOCOLS } from '../families.js'
-import { partitionLevels, strongestText, summariseExpectations } from './expectations.js'
+import { levelsReason, levelsText, partitionLevels } from './expectations.js'
+import { designSettings } from './settings.js'
+import { designText } from './settings-text.js'
 
 export function listMarkdown(suites: readonly Suite[]): string {
   const families = FAMILY_PROTOCOLS.flatMap((main) => suites.filter(({ protocol }) => protocol.name === main.protocol))
@@ -35,7 +38,7 @@ export function listMarkdown(suites: readonly Suite[]): string {
       'Proved means that every safety property that is expected to hold does so in all states; add `--all` to continue after an expected violation,\n' +
       'and `--search symbolic` where it says so. Sampled means that no proof is on record.\n' +
       'A [lemma](../docs/modelling/contracts.md) is a fact about internals, which a variant may waive. The other properties are the contract.\n' +
-      'Levels are those of `docs/real-systems/isolation.md`; the tables give the strongest ones that are expected to hold.',
+      'Levels are those of `docs/real-systems/isolation.md`. A property that is not refuted may hold only for the workload of that configuration.',
     ...[...families, ...others].map(section),
   ].join('\n\n')}\n`
 }
@@ -68,13 +71,13 @@ function section(suite: Suite): string {
     `## ${name}`,
     ...(definition.source === undefined ? [] : [`Source: ${definition.source}.`]),
     table(
-      ['configuration', 'bounds', 'strongest level', 'refuted', 'states'],
+      ['configuration', 'settings', 'bounds', 'refuted', 'states'],
       [
         ...Object.keys(definition.configs).map((config) => configRow(suite, config)),
         ...smaller.map((one) => [
           `${code(one.name)}: ${code(one.config)}, ${one.large ? 'a [long proof](../docs/searching/proofs.md)' : 'smaller'}`,
+          settingsOf(suite, one),
           boundsOf(suite, one),
-          '',
           '',
           evidenceOf(suite, one.name),
         ]),
@@ -87,15 +90,18 @@ function section(suite: Suite): string {
 }
 
 function configRow(suite: Suite, config: string): string[] {
-  const { strongest, because, refuted } = summariseExpectations(suite, config)
-  const level = strongest === undefined ? '' : strongestText(strongest)
+  const properties = propertiesFor(suite, config)
+  const levels = levelsAmong(properties)
+  const refuted = properties
+    .filter((property) => !levels.includes(property) && expectationOf(property, config) === 'refuted')
+    .map((property) => `${propertyTitle(property)} (${expectedReason(expectationIn(suite, property, config))})`)
+  const because = levelsReason(suite, config)
+  const refutedLevels = because === undefined ? [] : [`${levelsText(suite, config, 'violated')} (${because})`]
   return [
     code(config),
+    settingsOf(suite, { name: config, config }),
     boundsOf(suite, { name: config, config }),
-    because === undefined ? level : `${level} (${because})`,
-    refuted
-      .map((property) => `${propertyTitle(property)} (${expectedReason(expectationIn(suite, property, config))})`)
-      .join('; '),
+    [...refutedLevels, ...refuted].join('; '),
     evidenceOf(suite, config),
   ]
 }
@@ -107,6 +113,11 @@ function evidenceOf(suite: Suite, config: string): string {
   if (proof === undefined) return exhaustive === undefined ? 'sampled' : statesOf(exhaustive)
   const proved = `${withCommas(proof.states)}, proved${proof.search === 'symbolic' ? ' symbolically' : ''}`
   return exhaustive?.found?.length === undefined ? proved : `${statesOf(exhaustive)}; all ${proved}`
+}
+
+function settingsOf({ protocol }: Suite, { config, fields }: Exhaustive): string {
+  const text = designText(designSettings(protocol, { ...protocol.definition.configs[config], ...fields }))
+  return text === '' ? '' : code(text)
 }
 
 function boundsOf({ protocol }: Suite, exhaustive: Exhaustive): string {
@@ -135,7 +146,7 @@ function propertiesTable(suite: Suite): string {
   ]
   return table(
     ['property', 'kind', 'configurations'],
-    [...(levels.length === 0 ? [] : [[names, 'history', 'those that have a strongest level']]), ...others.map(row)],
+    [...(levels.length === 0 ? [] : [[names, 'history', 'those whose workload tests them']]), ...others.map(row)],
   )
 }
 

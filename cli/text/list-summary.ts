@@ -2,14 +2,20 @@
 import { getOrInsert } from '../../kernel/base/index.js'
 import type { Suite } from '../../properties/index.js'
 import { propertyTitle } from '../../traces/index.js'
-import { count } from '../../traces/render/index.js'
+import { count, escapeInvisible } from '../../traces/render/index.js'
 import { expectationText, partitionLevels } from './expectations.js'
+import { designSettings } from './settings.js'
+import { changedSettings, designText } from './settings-text.js'
 import type { Style } from './style.js'
 import { wrapped } from './wrap.js'
 
-export const SUMMARY_HINT = 'For lemmas, fields, reasons and planted bugs in detail, add --verbose.'
+export const SUMMARY_HINT = 'For lemmas, settings, fields, reasons and planted bugs in detail, add --verbose.'
+
+export const CONFIGS_TITLE = 'configs (a pass holds only for the workload of its config)'
 
 const MARGIN = 4
+/** If the configurations differ from the first in more settings than this, in total, only `--verbose` shows them. */
+const CHANGES_MAX = 60
 
 export function protocolSummary(suite: Suite, style: Style): string {
   const { colors } = style
@@ -23,7 +29,7 @@ export function protocolSummary(suite: Suite, style: Style): string {
   return [
     colors.bold(name),
     ...(source === undefined ? [] : wrapped(source, style, 2).map((line) => colors.dim(line))),
-    ...section('configs', configLines(suite, style)),
+    ...section(CONFIGS_TITLE, configLines(suite, style)),
     ...section('fields of a config', listed(Object.keys(fields))),
     ...section('properties', propertyLines(suite, style)),
     ...section('exhaustive configs (faultline exhaust takes the first)', listed(searches)),
@@ -31,15 +37,30 @@ export function protocolSummary(suite: Suite, style: Style): string {
   ].join('\n')
 }
 
-/** Configurations with the same expectations share an entry. */
+/** Configurations with the same expectations share an entry. Each shows how its settings differ from those of the first. */
 function configLines(suite: Suite, style: Style): string[] {
+  const { protocol } = suite
+  const configs = Object.entries(protocol.definition.configs).map(([name, config]) => ({
+    name,
+    settings: designSettings(protocol, config),
+  }))
+  const first = configs[0]!
+  const changes = configs.map(({ settings }) => changedSettings(first.settings, settings))
+  const isBrief = changes.flat().length <= CHANGES_MAX
   const groups = new Map<string, string[]>()
-  for (const name of Object.keys(suite.protocol.definition.configs))
-    getOrInsert(groups, expectationText(suite, name), () => []).push(name)
-  return [...groups].flatMap(([expected, names]) => [
-    ...wrapped(names.join(', '), style, MARGIN),
-    ...wrapped(expected, style, MARGIN + 2).map((line) => style.colors.dim(line)),
-  ])
+  for (const [i, { name }] of configs.entries()) {
+    const changed = isBrief ? designText(changes[i]!) : ''
+    getOrInsert(groups, expectationText(suite, name), () => []).push(changed === '' ? name : `${name} (${changed})`)
+  }
+  const base = isBrief && configs.length > 1 ? 'unless shown otherwise' : `in ${first.name}`
+  const lines = (text: string, margin: number): string[] => wrapped(escapeInvisible(text), style, margin)
+  return [
+    ...[...groups].flatMap(([expected, names]) => [
+      ...lines(names.join(', '), MARGIN),
+      ...lines(expected, MARGIN + 2).map((line) => style.colors.dim(line)),
+    ]),
+    ...(first.settings.length === 0 ? [] : lines(`settings ${base}: ${designText(first.settings)}`, MARGIN)),
+  ]
 }
 
 function propertyLines(suite: Suite, style: Style): string[] {

@@ -5,8 +5,11 @@ import type { AnyProperty, Suite } from '../../properties/index.js'
 import type { Exhaustive } from '../../properties/internal.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { findTitle, propertyTitle } from '../../traces/index.js'
-import { count, withCommas } from '../../traces/render/index.js'
-import { expectationText, partitionLevels, reasonsByConfig, summariseExpectations } from './expectations.js'
+import { count, escapeInvisible, withCommas } from '../../traces/render/index.js'
+import { expectationText, levelsReason, levelsText, partitionLevels, reasonsByConfig } from './expectations.js'
+import { CONFIGS_TITLE } from './list-summary.js'
+import { designSettings } from './settings.js'
+import { designText } from './settings-text.js'
 import { styleOf } from './style.js'
 
 /** Example: `write-and-read  three-nodes, smaller: 23,011 states`. */
@@ -24,9 +27,11 @@ function exhaustiveText({ name, config, fields, faults, large, found }: Exhausti
 export function protocolText(suite: Suite, flags: OutputFlags): string {
   const { colors } = styleOf(flags)
   const { definition } = suite.protocol
-  const configs = Object.keys(definition.configs).map(
-    (name) => `    ${name.padEnd(26)} ${expectationText(suite, name)}`,
-  )
+  const below = `\n${' '.repeat(31)}`
+  const configs = Object.entries(definition.configs).map(([name, config]) => {
+    const settings = escapeInvisible(designText(designSettings(suite.protocol, config)))
+    return `    ${name.padEnd(26)} ${expectationText(suite, name)}${settings === '' ? '' : below + colors.dim(settings)}`
+  })
   const fields = Object.entries(definition.fields ?? {}).map(
     ([name, field]) => `    ${name.padEnd(26)} ${describeField(field)}${colors.dim(`: ${valuesText(field)}`)}`,
   )
@@ -42,10 +47,10 @@ export function protocolText(suite: Suite, flags: OutputFlags): string {
   ]
   const reasons = [
     ...Object.keys(definition.configs).flatMap((config) => {
-      const { strongest, because } = summariseExpectations(suite, config)
+      const because = levelsReason(suite, config)
       return because === undefined
         ? []
-        : [`    ${config}: strongest ${strongest?.levels.join(', ') || 'none'}: ${because}`]
+        : [`    ${config}: violates ${levelsText(suite, config, 'violated')}: ${because}`]
     }),
     ...others.flatMap((property) =>
       reasonsByConfig(suite, property, 'violated').map(
@@ -58,7 +63,6 @@ export function protocolText(suite: Suite, flags: OutputFlags): string {
       ),
     ),
   ]
-  const below = `\n${' '.repeat(31)}`
   const variants = suite.variants.map(
     ({ protocol, caughtBy, config, shortest, about, exhaustive = [] }) =>
       `    ${String(protocol.variant).padEnd(26)} caught by '${findTitle(suite.properties, caughtBy)}' in ${config}${shortest === undefined ? '' : `, in ${count(shortest, 'step')}`}${about ? `${below}${colors.dim(about)}` : ''}${exhaustive.map((one) => `${below}${colors.dim(`exhaustive: ${exhaustiveText(one)}`)}`).join('')}`,
@@ -68,7 +72,7 @@ export function protocolText(suite: Suite, flags: OutputFlags): string {
     lines.length === 0 ? [] : [colors.dim(`  ${title}`), ...lines]
   return [
     `${colors.bold(definition.name)}${definition.source === undefined ? '' : colors.dim(`   ${definition.source}`)}`,
-    ...section('configs', configs),
+    ...section(CONFIGS_TITLE, configs),
     ...section(`fields of a config (--config '{"field": value}' replaces those of the first)`, fields),
     ...section('properties', properties),
     ...section('why violations are expected', reasons),

@@ -36,7 +36,7 @@ import type { Extent } from './extent-text.js'
 import { guidedLines, isGuidedNotable } from './guided-text.js'
 import { neverRanLine, neverRanLines } from './never-ran-text.js'
 import { nextSteps } from './next-commands.js'
-import { scopeSentence } from './scope-sentence.js'
+import { scopeLines } from './scope-lines.js'
 import type { Style } from './style.js'
 
 type ReportContext = CheckContext & FaultTrials & WithUnreached
@@ -182,7 +182,7 @@ const settingsText = ({ seed, scheduler, depth }: CheckContext): string =>
 
 function scopeOf(outcomes: readonly TargetOutcome[]): string[] {
   const settings = outcomes.map((each) => ({ target: each.target, budgets: coveredBudgets(each.budgets, each) }))
-  return [scopeSentence(settings) ?? '']
+  return scopeLines(settings)
 }
 
 export const assumesText = (outcomes: readonly TargetOutcome[]): string =>

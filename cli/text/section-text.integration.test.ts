@@ -74,7 +74,7 @@ const linesOf = (...properties: TargetOutcome['properties']) =>
 test('summarises levels that are as expected by the strongest that holds', () => {
   const [causal, sequential] = [level('causal', 'valid', 'holds'), level('sequential', 'invalid', 'refuted')]
   const text = linesOf(causal, sequential, level('linearizable', 'invalid', 'refuted'))
-  expect(text).toContain('1 property passed (100 runs); 2 violated, expected; consistency: causal')
+  expect(text).toContain('1 property passed (100 runs); 2 violated, expected; consistency: causal, for this workload')
   expect(text).not.toContain("'linearizable'")
 })
 

@@ -24,7 +24,7 @@ import { findTitle, propertyTitle } from '../../traces/index.js'
 import { count, widthOf } from '../../traces/render/index.js'
 import { runSourceText, savedLines, thrownText } from './check-text.js'
 import { replayHint, unexpectedRuns } from './counterexample-text.js'
-import { inheritedNote, missingViolationText, strongestText } from './expectations.js'
+import { inheritedNote, missingViolationText, passedLevelsText } from './expectations.js'
 import { guidedLines, isGuidedNotable } from './guided-text.js'
 import { isUndeclared } from './next-commands.js'
 import type { Style } from './style.js'
@@ -276,6 +276,6 @@ function knownTexts(outcome: TargetOutcome, known: readonly CheckedProperty[]): 
   const strongest = areLevelsAsExpected ? strongestPassed(outcome) : undefined
   return [
     ...(known.length === 0 ? [] : [`${known.length} violated, expected`]),
-    ...(strongest === undefined ? [] : [strongestText(strongest)]),
+    ...(strongest === undefined ? [] : [`${strongest.lattice}: ${passedLevelsText(strongest)}`]),
   ]
 }

@@ -2,4 +2,4 @@
 export { consistencyLattice } from './consistency.js'
 export { isolationLattice } from './isolation.js'
 export type { Pinned } from './pinned.js'
-export { levelsAmong, type Strongest, strongestDecided, strongestHolding, strongestOf } from './strongest.js'
+export { levelsAmong, type Strongest, strongestDecided, strongestHolding, weakestAmong } from './strongest.js'

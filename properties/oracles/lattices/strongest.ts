@@ -38,7 +38,7 @@ function checkedLevels<P extends Named>(properties: readonly P[]) {
 }
 
 /** Returns `undefined` if fewer than two levels were checked. */
-export function strongestOf(properties: readonly Level[]): Strongest | undefined {
+function strongestOf(properties: readonly Level[]): Strongest | undefined {
   const found = checkedLevels(properties)
   if (found === undefined) return undefined
   const { lattice, asked } = found
@@ -61,6 +61,14 @@ export function strongestDecided(judged: Parameters<typeof strongestHolding>[0])
   const strongest = strongestHolding(judged)
   const isOpen = strongest?.levels.length === 0 && levelsAmong(judged).some(({ verdict }) => verdict === 'unknown')
   return isOpen ? undefined : strongest
+}
+
+/** Of `some` of the levels among `properties`, returns those that imply no other one. */
+export function weakestAmong(properties: readonly Named[], some: readonly Named[]): readonly string[] {
+  const chosen = some.map(({ name, kind }) => ({ name, kind, holds: true }))
+  return checkedLevels(properties)?.lattice === 'consistency'
+    ? maximalLevels(consistencyLevels, chosen, (weaker, stronger) => impliesConsistency(stronger, weaker))
+    : maximalLevels(isolationLevels, chosen, (weaker, stronger) => isAbove(stronger, weaker))
 }
 
 function maximalLevels<Name extends string>(

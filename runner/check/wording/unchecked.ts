@@ -64,21 +64,26 @@ export function findUnchecked(
   const others = target.exhaustive === undefined ? named : after(configName(target), declared)
   const kinds = suggestedFaults(checked).filter((kind) => !failing.has(kind))
   const allowed = kinds.filter((kind) => allowsFault(target, kind))
-  const hasAll = (config: string): boolean =>
-    allowed.every((kind) => (clusterOf(target, config)?.budgets[kind] ?? 0) > 0)
-  const general = allowed.length === 0 ? undefined : named.find(hasAll)
-  const added = { config: target.config, faults: withSuggestedFaults(faults, allowed) }
+  // Another configuration may have these faults, but it may also be another design.
+  const added = { config: configArgument(target), faults: withSuggestedFaults(faults, allowed) }
   // A configuration with more faults is often too large for `exhaust`.
-  const faultsCommand = commandForTarget('check', target, general === undefined ? added : { config: general })
+  const faultsCommand = commandForTarget('check', target, added)
   const advice = allowed.length === 0 ? {} : { command: faultsCommand, purpose: 'with faults' }
   return [
     ...(kinds.length === 0 ? [] : [{ what: faultKindsText(kinds), ...advice }]),
     ...(failing.size === 0 ? [] : [{ what: failingText(failing) }]),
-    ...(others.length === 0 ? [] : [otherConfigs(verb, target, others, general)]),
+    ...(others.length === 0 ? [] : [otherConfigs(verb, target, others)]),
     ...(bare.length === 0 || target.reference.file === null || others.length > 0
       ? []
       : [{ what: `${count(bare.length, 'configuration')} to which no property applies (${bare.join(', ')})` }]),
   ]
+}
+
+/** An exhaustive scope has a value for every field, and `--config` needs only those that differ from the first configuration. */
+function configArgument({ protocol, config, exhaustive }: Target): string | object {
+  if (exhaustive === undefined || typeof config === 'string') return config
+  const first = Object.values(protocol.definition.configs)[0]!
+  return Object.fromEntries(Object.entries(config).filter(([field, value]) => value !== Reflect.get(first, field)))
 }
 
 /** A model that lists its fault budgets assumes that no other fault occurs, so a correct design may fail under one. */
@@ -100,19 +105,13 @@ function after(name: string, names: readonly string[]): string[] {
 }
 
 /** `check` of a file covers all its configurations. Otherwise each must be named. */
-function otherConfigs(
-  verb: 'check' | 'exhaust',
-  target: Target,
-  others: readonly string[],
-  suggested?: string,
-): Unchecked {
+function otherConfigs(verb: 'check' | 'exhaust', target: Target, others: readonly string[]): Unchecked {
   const what = count(others.length, 'other configuration')
   if (verb === 'check' && target.reference.file !== null)
     return { what, command: commandForTarget(verb, target), purpose: 'all configurations' }
-  const config = others.find((each) => each !== suggested) ?? others[0]!
   return {
     what,
-    command: commandForTarget(verb, target, { config }),
+    command: commandForTarget(verb, target, { config: others[0]! }),
     purpose: 'another configuration',
     isExample: others.length > 1,
   }
@@ -122,7 +121,7 @@ function otherConfigs(
 export function suggestedFaults(checked: readonly CheckedSetting[]): BudgetName[] {
   const { target, activity } = checked[0]!
   const { definition } = target.protocol
-  const cluster = modelKind(target.protocol).hasFaults ? clusterOf(target, target.config) : undefined
+  const cluster = modelKind(target.protocol).hasFaults ? clusterOf(target) : undefined
   if (cluster === undefined || checked.some(({ budgets }) => budgets === undefined)) return []
   const isProgram = definition.runtime !== undefined && implementationOf(definition) === undefined
   const isMissing = (kind: BudgetName): boolean =>
@@ -135,7 +134,7 @@ export function suggestedFaults(checked: readonly CheckedSetting[]): BudgetName[
 }
 
 /** Undefined if the configuration cannot be built. Checking it reports the error. */
-function clusterOf({ protocol }: Target, config: string | object): Cluster | undefined {
+function clusterOf({ protocol, config }: Target): Cluster | undefined {
   const cluster = catchModelError(() => buildCluster(protocol, { config }))
   return cluster instanceof Error ? undefined : cluster
 }

@@ -52,5 +52,16 @@ test.each([
 test('faults that the model excludes are listed as not checked, but not suggested', async () => {
   const { stdout } = await quickly('check multi-leader --config all-to-all-broken --runs 20 --workers 1')
   expect(stdout).toContain('lost messages, duplicated messages and partitions')
-  expect(stdout).toMatch(/with faults: faultline check multi-leader --config [\w-]+$/m)
+  expect(stdout).toContain(
+    `with faults: faultline check multi-leader --config all-to-all-broken --faults '{"partition":1,"heal":1}'\n`,
+  )
+})
+
+test.each([
+  ['check quorum-store --config write-all --runs 20', 'write-all'],
+  ['exhaust quorum-store --config write-all', 'write-all'],
+])('%s keeps its design, although another configuration has the faults', async (command, config) => {
+  const { stdout } = await quickly(`${command} --workers 1`)
+  expect(stdout).toContain('readQuorum=1, writeQuorum=3')
+  expect(stdout).toContain(`with faults: faultline check quorum-store --config ${config} --faults '{"crash":1,`)
 })
