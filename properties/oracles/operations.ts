@@ -41,6 +41,16 @@ const spansOf = derivedFromHistory((history): readonly Span[] => {
 /** Operations with their start and end positions. `end` is infinite for indeterminate ones. */
 export const operationSpans = ({ history }: HasHistory): Span[] => [...spansOf(history)]
 
+/**
+ * The id of the operation that was invoked at this position, such as `client2#3`. A client whose operation is indeterminate goes on
+ * as a new process, so the result for its later operations is the id of none.
+ */
+export function operationIdAt(history: History, begin: number): string {
+  const { process } = history[begin]!
+  const invoked = history.filter((event, i) => i <= begin && event.process === process && event.type === 'invoke')
+  return `client${Number(process) + 1}#${invoked.length}`
+}
+
 interface Replicated extends HasHistory {
   readonly ids: { readonly replica: readonly NodeId[] }
   isUp(node: NodeId): boolean

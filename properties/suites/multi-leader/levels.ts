@@ -33,6 +33,7 @@ export const clockGoesBack = ({ clock, faults }: MultiLeaderConfig): boolean =>
 const leadersOf = (requests: readonly Request[]): Set<string> => new Set(requests.map(({ at }) => at))
 export const isSticky = ({ clients }: MultiLeaderConfig): boolean =>
   clients.every((requests) => leadersOf(requests).size < 2)
+export const usesOneLeader = ({ clients }: MultiLeaderConfig): boolean => leadersOf(clients.flat()).size === 1
 /** Whether every write that follows a read of its client goes to the leader that wins ties between equal clocks. */
 export const winsTies = ({ clients, leaders }: MultiLeaderConfig): boolean =>
   leadersOf(clients.flat().filter(isWrite)).size < 2 ||
@@ -73,9 +74,8 @@ export const multiLeaderLevels = consistencyLattice<View>(
         rareBecause: 'a change can overtake one that its writer had read, on a different link',
         because: 'a write gets an older timestamp than a value that its client had already read or written',
       }
-    const isOne = leadersOf(clients.flat()).size === 1
     const keys = clientWritesByKey(config)
-    if (isOne) return { strongest: ['linearizable'], untested }
+    if (usesOneLeader(config)) return { strongest: ['linearizable'], untested }
     if (keys.length > 1 && mayOvertake(config))
       return {
         strongest: ['monotonic-reads'],

@@ -6,10 +6,10 @@ import { neverDecreases } from '../../kinds/node-steps.js'
 import { always, finallyHolds, forEachNode, forEachPair, none } from '../../kinds/property.js'
 import { everyStep } from '../../kinds/step.js'
 import { derived, derivedFromHistory } from '../../oracles/derived.js'
-import { operationSpans } from '../../oracles/operations.js'
 import { unlessWiped } from '../../oracles/wipes.js'
 import { onSomeKey } from '../../oracles/workload.js'
 import { isSticky, isWrite, type MultiLeaderConfig } from './levels.js'
+import { staleValues } from './overwrites.js'
 
 type View = ViewOf<typeof multiLeader>
 type Leader = View['nodes']['leader'][number]
@@ -128,25 +128,12 @@ export const numbersAreUnique = always<View>(
 )
 
 /** Values that a leader still holds, although a client had read or written them and then wrote the key. */
-function overwrittenValues(view: View) {
-  const spans = operationSpans(view).filter(({ isOk }) => isOk)
-  const overwritten = spans.filter(({ process, key, end }) =>
-    spans.some((later) => later.f === 'write' && later.process === process && later.key === key && later.begin > end),
-  )
-  return overwritten.flatMap(({ key, value }) =>
-    view.nodes.leader.flatMap(({ rows }, i) =>
-      [...(rows.get(String(key)) ?? [])]
-        .filter((held) => [value].flat().includes(held.value))
-        .map((held) => `${view.ids.leader[i]} still holds ${key} = ${held.value}, which a client saw and overwrote.`),
+const overwrittenValues = (view: View): string[] =>
+  view.nodes.leader.flatMap((leader, i) =>
+    staleValues(view, leader, ['read', 'write']).map(
+      ({ key, value }) => `${view.ids.leader[i]} still holds ${key} = ${value}, which a client saw and overwrote.`,
     ),
   )
-}
-
-/** The history identifies a write by its value. */
-function writesDistinctValues({ clients }: MultiLeaderConfig): boolean {
-  const values = clients.flat().flatMap((request) => (request.f === 'read' ? [] : [request.value]))
-  return new Set(values).size === values.length
-}
 
 export const overwrittenValuesVanish = finallyHolds<View>(
   'a write replaces the siblings that its client has seen',
@@ -156,7 +143,6 @@ export const overwrittenValuesVanish = finallyHolds<View>(
       config.conflicts === 'siblings' &&
       permanentCrashes(config.faults) === 0 &&
       isSticky(config) &&
-      writesDistinctValues(config) &&
       onSomeKey(config.clients, (each) => each.some((mine) => /.w/.test(mine))),
     explain: overwrittenValues,
   },

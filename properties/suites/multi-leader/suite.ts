@@ -12,18 +12,19 @@ import { always, finallyHolds, none, sometimes } from '../../kinds/property.js'
 import { isAnyDown } from '../../oracles/client-responses.js'
 import { hiddenDifference } from '../../oracles/differences.js'
 import { lemma } from '../../oracles/lemma.js'
-import { operationSpans } from '../../oracles/operations.js'
 import { answersLocally } from '../../oracles/responses.js'
 import { canReadWritten, onSomeKey } from '../../oracles/workload.js'
 import {
   clientWritesByKey,
   clockGoesBack,
+  isSticky,
   isWrite,
   type MultiLeaderConfig,
   multiLeaderLevels,
   spansLeaders,
   winsTies,
 } from './levels.js'
+import { keyedOperations, staleValues } from './overwrites.js'
 import {
   buffersOnlyEarlyChanges,
   dependenciesComeFirst,
@@ -58,12 +59,9 @@ function explainRows(view: View): string[] {
   return leaders.map(({ id }, i) => `${id} holds ${texts[i]}.`)
 }
 
-const operations = (view: View) =>
-  operationSpans(view).map(({ key, ...span }) => ({ key: String(key ?? 'cart'), ...span }))
-
 /** Acknowledged writes missing from some leader, although no later write to the key could have replaced them. */
 const lostWrites = (view: View) => {
-  const updates = operations(view).filter(({ f }) => f !== 'read')
+  const updates = keyedOperations(view).filter(({ f }) => f !== 'read')
   const isKept = (key: string, value: unknown) =>
     liveLeaders(view).every(({ rows }) => rows.get(key)?.includes(String(value)) ?? false)
   return updates.filter(
@@ -74,12 +72,21 @@ const lostWrites = (view: View) => {
 
 const additions = ({ clients }: MultiLeaderConfig): number => clients.flat().filter(({ f }) => f === 'add').length
 
+/** Whether all writes that may survive have one value for each key, so that it does not matter which of them wins. */
+function haveEqualSurvivors(config: MultiLeaderConfig): boolean {
+  const keepsOrder = isSticky(config) && !clockGoesBack(config)
+  return clientWritesByKey(config).every((writers) => {
+    const survivors = writers.flatMap((writes) => (keepsOrder ? writes.slice(-1) : writes))
+    return new Set(survivors.map((write) => 'value' in write && write.value)).size < 2
+  })
+}
+
 function lostBecause(config: MultiLeaderConfig): string | null | undefined {
   const { conflicts } = config
   const keys = clientWritesByKey(config)
   if (conflicts === 'siblings' && additions(config) > 1)
     return 'siblings keep only concurrent values, so an addition replaces any earlier one that its leader has seen'
-  if (conflicts !== 'last-write-wins') return undefined
+  if (conflicts !== 'last-write-wins' || (additions(config) === 0 && haveEqualSurvivors(config))) return undefined
   if (keys.some((writers) => writers.length > 1 && new Set(writers.flat().map(({ at }) => at)).size > 1))
     return clockGoesBack(config)
       ? 'two writes are acknowledged and only one survives; with clock skew, not necessarily the later one'
@@ -105,7 +112,7 @@ const notLost = finallyHolds<View>('no acknowledged write is lost silently', non
 
 /** A leader holds some write of each key that has an acknowledged one. */
 function vanishedKeys(view: View): string[] {
-  const updates = operations(view).filter(({ f }) => f !== 'read')
+  const updates = keyedOperations(view).filter(({ f }) => f !== 'read')
   const isWritten = (key: string, value: string) =>
     updates.some((each) => each.key === key && `${each.value}` === value)
   const leaders = liveLeaders(view)
@@ -122,22 +129,11 @@ const writesWhatItRead = ({ clients }: MultiLeaderConfig): boolean =>
   onSomeKey(clients, (each) => each.some((mine) => /r.*w/.test(mine)))
 
 /** Acknowledged writes that lost to a value that their client had already read. */
-const causallyLostWrites = (view: View) => {
-  const all = operations(view)
-  return all.filter(
-    ({ f, isOk, key, value, process, begin }) =>
-      f === 'write' &&
-      isOk &&
-      all.some(
-        (read) =>
-          read.f === 'read' &&
-          read.isOk &&
-          read.process === process &&
-          read.key === key &&
-          read.end < begin &&
-          liveLeaders(view).some(({ rows }) => rows.get(key)?.join() === String(read.value) && read.value !== value),
-      ),
-  )
+function causallyLostWrites(view: View) {
+  const lost = liveLeaders(view)
+    .flatMap(({ leader }) => staleValues(view, leader, ['read']))
+    .flatMap((stale) => stale.overwrites.filter(({ value }) => value !== stale.value))
+  return lost.filter(({ begin }, i) => lost.findIndex((other) => other.begin === begin) === i)
 }
 
 const writeWinsOverRead = finallyHolds<View>(
@@ -150,7 +146,7 @@ const writeWinsOverRead = finallyHolds<View>(
     limitation:
       'last-write-wins orders writes by wall clocks, which can contradict the order in which clients saw them',
     refuted: (config) =>
-      clockGoesBack(config)
+      clockGoesBack(config) && !haveEqualSurvivors(config)
         ? "a leader's clock need not be ahead of the timestamp of the value that was read, so that value can win"
         : winsTies(config)
           ? undefined
@@ -226,7 +222,7 @@ const forwardedOnce = always<View>(
   },
 )
 
-const reads = (view: View) => operations(view).filter(({ f, isOk }) => f === 'read' && isOk)
+const reads = (view: View) => keyedOperations(view).filter(({ f, isOk }) => f === 'read' && isOk)
 
 export const multiLeaderSuite = catalogueSuite(
   multiLeader,

@@ -47,21 +47,29 @@ export const laterWritesWin = everyStep<View>(
   },
 )
 
-/** The value of an earlier tick that a leader still holds after a write. */
-function findSurvivor(view: View, node: string, { f, key, value }: { f: string; key?: unknown; value?: unknown }) {
-  const held = f === 'write' ? view.stateOf(node).rows.get(String(key)) : undefined
-  return held?.some((kept) => kept.value === value) ? undefined : held?.find(({ clock }) => clock < view.time)
+/** The value of an earlier tick that a leader still holds after a write. An older write of the same value is not that write. */
+function findSurvivor(
+  before: View,
+  after: View,
+  node: string,
+  { f, key, value }: { f: string; key?: unknown; value?: unknown },
+): Revision | undefined {
+  if (f !== 'write') return undefined
+  const [old, held] = [before, after].map((view) => view.stateOf(node).rows.get(String(key)))
+  const isStored = held?.some((kept) => kept.value === value && !old?.has(kept))
+  return isStored ? undefined : held?.find(({ clock }) => clock < after.time)
 }
 
 /** A clock that is stuck or coarse makes every conflict look like a tie. */
 export const tiesEndWithTheTick = everyStep<View>(
   'with correct clocks, a write replaces a value of an earlier tick',
-  (_, after, event) => event.type !== 'invoke' || findSurvivor(after, event.node, event.operation) === undefined,
+  (before, after, event) =>
+    event.type !== 'invoke' || findSurvivor(before, after, event.node, event.operation) === undefined,
   {
     only: (config) => ordersByCorrectClocks(config) && config.clock.horizon > 0,
-    explain: (_, after, event) =>
+    explain: (before, after, event) =>
       event.type === 'invoke'
-        ? `${event.node} accepted a write of ${event.operation.value} at time ${after.time}, and still holds ${revisionText(findSurvivor(after, event.node, event.operation)!)}.`
+        ? `${event.node} accepted a write of ${event.operation.value} at time ${after.time}, and still holds ${revisionText(findSurvivor(before, after, event.node, event.operation)!)}.`
         : [],
   },
 )

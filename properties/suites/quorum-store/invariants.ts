@@ -9,13 +9,18 @@ import { forEachNodeStep } from '../../kinds/node-steps.js'
 import { always, none } from '../../kinds/property.js'
 import { everyStep } from '../../kinds/step.js'
 import { derivedFromHistory } from '../../oracles/derived.js'
-import { operationSpans } from '../../oracles/operations.js'
+import { operationIdAt, operationSpans } from '../../oracles/operations.js'
 import { canReadWritten, onSomeKey } from '../../oracles/workload.js'
 import { hasQuorums, isWritten, type QuorumStoreConfig, versionsFollowRealTime } from './levels.js'
 
 type View = ViewOf<typeof quorumStore>
 type Replica = View['nodes']['replica'][number]
 type Span = ReturnType<typeof operationSpans>[number]
+
+interface Write extends Span {
+  /** Present if another write of the key has the same value, which then does not identify this one. */
+  readonly id?: string
+}
 
 /** The order of versions, stated without the model's `isNewer`. */
 const isOlder = (a: Copy, b: Copy): boolean => a.counter < b.counter || (a.counter === b.counter && a.write < b.write)
@@ -54,44 +59,54 @@ export const valuesAreWrittenOnce = everyStep<View>(
   { only: isWritten },
 )
 
-const writesOf = (spans: readonly Span[], key: unknown): Span[] =>
-  spans.filter((span) => span.f === 'write' && span.key === key)
+const writesIn = derivedFromHistory((history): readonly Write[] => {
+  const writes = operationSpans({ history }).filter(({ f }) => f === 'write')
+  const isRepeated = (write: Span): boolean =>
+    writes.some((other) => other !== write && other.key === write.key && other.value === write.value)
+  return writes.map((write) => (isRepeated(write) ? { ...write, id: operationIdAt(history, write.begin) } : write))
+})
 
-/** The history has no versions, so it identifies a write by its value. This skips values that two writes share. */
-const identifiedOperations = (spans: readonly Span[]): Span[] =>
-  spans.filter(({ key, value }) => writesOf(spans, key).filter((write) => write.value === value).length === 1)
+const hasWrite = ({ clients }: QuorumStoreConfig): boolean => clients.flat().some(({ f }) => f === 'write')
 
-function hasIdentifiableWrite({ clients }: QuorumStoreConfig): boolean {
-  const writes = clients.flat().flatMap((each) => (each.f === 'write' ? [`${each.value} ${each.key}`] : []))
-  return writes.some((write) => writes.indexOf(write) === writes.lastIndexOf(write))
-}
-
-/** The copy that an operation wrote or read, while a replica holds it or a coordinator is storing it. */
-function copyOf(replicas: readonly Replica[], { key, value }: Span): Copy | undefined {
+/** The copy of a write, while a replica holds it or a coordinator is storing it. */
+function copyOf(replicas: readonly Replica[], { key, value, id }: Write): Copy | undefined {
+  const isOwn = (copy: Copy): boolean => copy.value === value && (id === undefined || copy.write === id)
   for (const { copies } of replicas) {
     const copy = copies.get(String(key))
-    if (copy !== undefined && copy.value === value) return copy
+    if (copy !== undefined && isOwn(copy)) return copy
   }
   for (const { tasks } of replicas)
-    for (const task of tasks.values()) if (task.key === key && task.copy.value === value) return task.copy
+    for (const task of tasks.values()) if (task.key === key && isOwn(task.copy)) return task.copy
   return undefined
 }
 
-/** The completed operations, each with all values that were written to its key. */
-const completedOperations = derivedFromHistory((history) => {
-  const spans = operationSpans({ history })
-  return identifiedOperations(spans)
-    .filter(({ isOk }) => isOk)
-    .map((span) => ({ span, written: writesOf(spans, span.key).map(({ value }) => value) }))
-})
+/** The oldest copy of these writes. If one is gone, its version is unknown, and so is the result. */
+function oldestCopyOf(replicas: readonly Replica[], writes: readonly Write[]): Copy | undefined {
+  const copies = writes.flatMap((write) => copyOf(replicas, write) ?? [])
+  return copies.length < writes.length ? undefined : copies.reduce((a, b) => (isOlder(b, a) ? b : a))
+}
+
+/** The completed operations, each with the writes that its copy may come from, and all values that were written to its key. */
+const completedOperations = derivedFromHistory((history) =>
+  operationSpans({ history }).flatMap((span) => {
+    const writes = writesIn(history).filter(({ key }) => key === span.key)
+    const sources = writes.filter(({ value, begin }) =>
+      span.f === 'write' ? begin === span.begin : value === span.value && begin < span.end,
+    )
+    return span.isOk && sources.length > 0 ? { span, sources, written: writes.map(({ value }) => value) } : []
+  }),
+)
 
 /** The number of replicas that hold an operation's copy, or that of a later write. */
-function countHolders(replicas: readonly Replica[], span: Span, written: readonly unknown[]): number {
-  const own = copyOf(replicas, span)
+function countHolders(
+  replicas: readonly Replica[],
+  { span, sources, written }: ReturnType<typeof completedOperations>[number],
+): number {
+  const own = oldestCopyOf(replicas, sources)
   let holders = 0
   for (const { copies } of replicas) {
     const copy = copies.get(String(span.key))
-    // If the copy is gone, its version is unknown, and any write may have replaced it.
+    // If the version is unknown, any write may have replaced it.
     if (copy !== undefined && written.includes(copy.value) && !(own && isOlder(copy, own))) holders++
   }
   return holders
@@ -103,7 +118,7 @@ function underReplicated(view: View, f: 'read' | 'write') {
   if (completed.length === 0) return []
   const replicas = [...view.nodes.replica]
   return completed
-    .map(({ span, written }) => ({ key: span.key, value: span.value, holders: countHolders(replicas, span, written) }))
+    .map((each) => ({ key: each.span.key, value: each.span.value, holders: countHolders(replicas, each) }))
     .filter(({ holders }) => holders < view.config.writeQuorum)
 }
 
@@ -111,7 +126,7 @@ export const writesAreOnQuorum = always<View>(
   'an acknowledged write is stored on a write quorum',
   none((view: View) => underReplicated(view, 'write')),
   {
-    only: (config) => hasIdentifiableWrite(config) && hasQuorums(config),
+    only: (config) => hasWrite(config) && hasQuorums(config),
     explain: (view) =>
       underReplicated(view, 'write').map(
         ({ key, value, holders }) =>
@@ -124,11 +139,7 @@ export const readsAreOnQuorum = always<View>(
   'a value that a read returned is stored on a write quorum',
   none((view: View) => underReplicated(view, 'read')),
   {
-    only: (config) =>
-      config.reads === 'write-back' &&
-      canReadWritten(config.clients) &&
-      hasIdentifiableWrite(config) &&
-      hasQuorums(config),
+    only: (config) => config.reads === 'write-back' && canReadWritten(config.clients) && hasQuorums(config),
     explain: (view) =>
       underReplicated(view, 'read').map(
         ({ key, value, holders }) =>
@@ -139,9 +150,9 @@ export const readsAreOnQuorum = always<View>(
 
 /** The pairs of writes of one key of which the earlier ended before the later began. */
 const successiveWrites = derivedFromHistory((history) => {
-  const writes = identifiedOperations(operationSpans({ history })).filter(({ f }) => f === 'write')
+  const writes = writesIn(history)
   return writes.flatMap((earlier) =>
-    writesOf(writes, earlier.key).flatMap((later) => (later.begin < earlier.end ? [] : [{ earlier, later }])),
+    writes.flatMap((later) => (later.key === earlier.key && later.begin > earlier.end ? [{ earlier, later }] : [])),
   )
 })
 
@@ -163,7 +174,6 @@ export const laterWritesAreNewer = always<View>('a later write gets a newer vers
   only: (config) =>
     versionsFollowRealTime(config) &&
     hasQuorums(config) &&
-    hasIdentifiableWrite(config) &&
     // A sole replica discards the older of two copies within one step.
     config.replicas > 1 &&
     onSomeKey(config.clients, (each) => /w.*w/.test(each.join(''))),

@@ -67,14 +67,17 @@ function findOverwrittenValue({ read, writes, sources }: Read): string | undefin
   return `${readText(read)}, although a later write of ${newer[0]!.value} was acknowledged before it began.`
 }
 
-/** Whatever the order of versions is, a value that has given way to another does not return. */
+/** Whatever the order of versions is, a write that has given way to another does not return. Another write of its value may. */
 function findReturningValue({ read, sources }: Read, all: readonly Read[]): string | undefined {
-  if (sources.length > 1) return undefined
-  const earlier = all.map((each) => each.read).filter((other) => other.key === read.key && precedes(other, read))
-  const sightings = [...sources, ...earlier.filter(({ value }) => value === read.value)]
-  const newer = earlier.find(
-    (other) => other.value !== read.value && (read.value === null || sightings.some((seen) => precedes(seen, other))),
-  )
+  const earlier = all.filter((other) => other.read.key === read.key && precedes(other.read, read))
+  const others = earlier.map((each) => each.read).filter(({ value }) => value !== read.value)
+  const findReplacement = (source: Span): Span | undefined => {
+    const readers = earlier.filter((each) => each.sources.length === 1 && each.sources[0] === source)
+    const sightings = [source, ...readers.map((each) => each.read)]
+    return others.find((other) => sightings.some((seen) => precedes(seen, other)))
+  }
+  const replacements = read.value === null ? others : sources.map(findReplacement)
+  const newer = replacements.includes(undefined) ? undefined : replacements[0]
   return newer && `${readText(read)}, although an earlier read had shown that ${newer.value} replaced that.`
 }
 

@@ -91,10 +91,10 @@ const findUnanswered: Find = (server, view, id) => {
     server.unanswered.isEmpty()
   const applied = appliedEntries(server)
   const due = pendingAt(id, view).find(
-    ({ f, value }) =>
+    ({ id: op, f, value }) =>
       f === 'reset' ||
       isErased(f) ||
-      isAppliedWrite({ f, value }, applied, view.config) ||
+      isAppliedWrite({ id: op, f, value }, applied, view.config) ||
       (isServed && !((f === 'add' || f === 'reconfigure') && isBlocked(value))),
   )
   return due && `${id} never responds to a ${due.f} operation.`

@@ -3,7 +3,9 @@ import type { ViewOf } from '../../../kernel/index.js'
 import type { raft, Server } from '../../../models/raft/index.js'
 import { always, forEachNode, none } from '../../kinds/property.js'
 import type { Property, PropertyOptions } from '../../kinds/property-types.js'
+import { derivedFromHistory } from '../../oracles/derived.js'
 import { lemma } from '../../oracles/lemma.js'
+import { operationSpans } from '../../oracles/operations.js'
 import { plainReader } from './reader.js'
 import * as shared from './safety.js'
 import { isAtLeastAsRecent, mayHaveVoted, nodeList, ofEachPair } from './safety.js'
@@ -106,13 +108,32 @@ export const preVoteStopsStaleLogs = always<RaftView>(
   { only: ({ preVote, logs }) => preVote && logs.length > 0, explain: (view) => findHopelessCandidate(view)! },
 )
 
+/**
+ * The acknowledged writes that each need an entry of their own, by value. A design may acknowledge a write of the current value
+ * without an entry, so only a write of another value in between separates two writes.
+ */
+const separateWrites = derivedFromHistory((history): ReadonlyMap<unknown, number> => {
+  const writes = operationSpans({ history })
+    .filter(({ f, isOk }) => f === 'write' && isOk)
+    .sort((a, b) => a.end - b.end)
+  const countSeparate = (value: unknown): number => {
+    let [length, end] = [0, -1]
+    for (const write of writes)
+      if (write.begin > end && (write.value === value) === (length % 2 === 0)) [length, end] = [length + 1, write.end]
+    return Math.ceil(length / 2)
+  }
+  return new Map(writes.map(({ value }) => [value, countSeparate(value)]))
+})
+
 function findUncommittedResult({ history, observers }: RaftView): string | undefined {
-  const isCommitted = (value: unknown): boolean =>
-    observers.ledger.committed.some(({ entry }) => entry.type === 'write' && entry.value === value)
+  const countCommitted = (value: unknown): number =>
+    observers.ledger.committed.count(({ entry }) => entry.type === 'write' && entry.value === value)
   const response = history.find(
-    ({ type, f, value }) => type === 'ok' && (f === 'write' || value !== null) && !isCommitted(value),
+    ({ type, f, value }) => type === 'ok' && (f === 'write' || value !== null) && countCommitted(value) === 0,
   )
-  return response && `A ${response.f} returned ${response.value}, but no write of that value is committed.`
+  if (response) return `A ${response.f} returned ${response.value}, but no write of that value is committed.`
+  const repeated = [...separateWrites(history)].find(([value, writes]) => writes > 1 && countCommitted(value) < writes)
+  return repeated && `A write of ${repeated[0]} was acknowledged, but only an earlier write of that value is committed.`
 }
 
 /** Linearizability notices an uncommitted result only if the entry is later overwritten, which takes another election. */

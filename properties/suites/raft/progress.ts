@@ -111,12 +111,13 @@ function findLaggingServer(view: RaftView): string | undefined {
 function findUnanswered(view: RaftView): string | undefined {
   const { config, history, observers } = view
   const leader = stableLeader(view)
-  const pending = pendingOperations({ history, config, ids: view.ids }).find(({ f, value, servers }) => {
+  const pending = pendingOperations({ history, config, ids: view.ids }).find((operation) => {
+    const { f, servers } = operation
     const isLogged = f === 'write' || config.reads === 'log'
     // Without a no-op, ReadIndex waits for a write.
     const isServed = leader !== undefined && (isLogged || config.noOp)
     if (config.access === 'clerk') return isServed
-    const hasApplied = ({ log, commitIndex }: Server) => isAppliedWrite({ f, value }, log.take(commitIndex), config)
+    const hasApplied = ({ log, commitIndex }: Server) => isAppliedWrite(operation, log.take(commitIndex), config)
     if (view.nodes.server.every((server, i) => !servers.includes(view.ids.server[i]!) || hasApplied(server)))
       return true
     // Unless it is lost, a vote request tells a deposed leader of the later term.
