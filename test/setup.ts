@@ -1,4 +1,13 @@
-/** Fixes the seed of property tests, so that a failure repeats until its cause is fixed. */
+/** Settings for every test file. */
 import fc from 'fast-check'
+import { afterEach } from 'vitest'
+import { takeExplanationFailures } from './explanation-failures.js'
 
+// With a fixed seed, a failure of a property test repeats until its cause is fixed.
 fc.configureGlobal({ seed: 20_260_801 })
+
+afterEach(() => {
+  const [cause, ...others] = takeExplanationFailures()
+  if (cause !== undefined)
+    throw new Error(`${others.length + 1} explanations failed; the first is the cause`, { cause })
+})

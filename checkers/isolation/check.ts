@@ -147,7 +147,7 @@ function checkLattice(request: IsolationRequest, keys: KeyAssumptions | undefine
           lattice.levels.map(({ level }) => level),
         )
       : undefined
-  return hint === undefined ? lattice : { ...lattice, notes: [hint] }
+  return hint === undefined ? lattice : { ...lattice, notes: [...(lattice.notes ?? []), hint] }
 }
 
 /**

@@ -1,5 +1,6 @@
 /** Checks one level: decides it and builds minimised evidence. */
 
+import { explainViolation } from '../explain-violation.js'
 import { sameValue, type Value } from '../history/index.js'
 import type { CheckResult, Limits, ReportingLimits } from '../verdict.js'
 import { decide, refutableRule } from './decide.js'
@@ -69,7 +70,7 @@ export function decideLevel(seen: Observations, rule: LevelRule, limits: Limits,
 }
 
 /** No flaw is a phantom, so repeatable read forbids them all. */
-const refutingFlaw = ({ flaws }: Observations, { level }: LevelRule): Flaw | undefined =>
+export const refutingFlaw = ({ flaws }: Observations, { level }: LevelRule): Flaw | undefined =>
   flaws.find(({ refutes }) => impliesForItems(level, refutes))
 
 export const isRefutation = ({ verdict }: LevelResult): boolean => verdict === 'invalid' || verdict === 'flawed'
@@ -99,6 +100,15 @@ export function explainDecision(
     return { verdict: 'valid', algorithm: decision.algorithm, ...(vacuous !== undefined && { vacuous }) }
   }
   limits.onViolation?.(rule.level)
+  return explainViolation(`not ${rule.level}`, () => explainRefutation(seen, rule, decision, limits))
+}
+
+function explainRefutation(
+  seen: Observations,
+  rule: LevelRule,
+  decision: LevelResult & { readonly verdict: 'invalid' | 'flawed' },
+  limits: Limits,
+): IsolationResult {
   const { supposed } = decision
   const found =
     decision.verdict === 'flawed'

@@ -1,5 +1,5 @@
 /** Checks all isolation levels and finds the boundary between those that hold and those that fail. */
-import { getOrInsert } from '../../kernel/base/index.js'
+import { explainOrElse, getOrInsert } from '../../kernel/base/index.js'
 import { type Limits, type Verdict, worst } from '../verdict.js'
 import { type Anomalies, anomalyNames, findAnomalies, type KeyAssumptions } from './anomalies/index.js'
 import { cachedAnomalies } from './explanation/index.js'
@@ -86,10 +86,8 @@ export function judgeLattice(
     outcome.verdict === 'unknown'
       ? outcome
       : getOrInsert(explained, level, () => explainDecision(seen, ruleOf(level, definition), outcome, limits))
-  let found: Anomalies | undefined
-  const findOnce = (): Anomalies =>
-    (found ??=
-      Object.keys(keys).length === 0 ? cachedAnomalies(seen, shouldStop) : findAnomalies(seen, { keys, shouldStop }))
+  let found: ListedAnomalies | undefined
+  const findOnce = (): ListedAnomalies => (found ??= listAnomalies(seen, keys, shouldStop))
   const outcomes = settleLevels(seen, definition, applicable, limits, (partial) => {
     const levels = levelsOf(applicable, partial, hierarchyOf(seen), explain)
     // Until a level fails, the remaining levels matter more than a search for anomalies.
@@ -101,11 +99,23 @@ export function judgeLattice(
 
 const NOT_SEARCHED: Anomalies = { anomalies: [], undecided: anomalyNames }
 
+type ListedAnomalies = Anomalies & Pick<Lattice, 'notes'>
+
+/** No verdict depends on the list, so a failure leaves only the anomalies undecided. */
+function listAnomalies(seen: Observations, keys: KeyAssumptions, shouldStop: () => boolean): ListedAnomalies {
+  return explainOrElse<ListedAnomalies>(
+    'the list of anomalies',
+    () =>
+      Object.keys(keys).length === 0 ? cachedAnomalies(seen, shouldStop) : findAnomalies(seen, { keys, shouldStop }),
+    (warning) => ({ ...NOT_SEARCHED, notes: [warning] }),
+  )
+}
+
 function latticeOf(
   seen: Observations,
   definition: Definition,
   levels: readonly LatticeLevel[],
-  anomalies: Anomalies,
+  anomalies: ListedAnomalies,
 ): Lattice {
   const holds = (verdict: Verdict) => levels.filter((each) => each.verdict === verdict).map(({ level }) => level)
   const [valid, invalid] = [holds('valid'), holds('invalid')]

@@ -6,7 +6,7 @@
 import type { Limits } from '../verdict.js'
 import { decideWithoutEncoding, isDefinedFor } from './decide.js'
 import { partOfTransactions } from './explanation/index.js'
-import { decideLevel, isRefuted, type LevelResult } from './judge.js'
+import { decideLevel, isRefuted, type LevelResult, refutingFlaw } from './judge.js'
 import {
   type Decision,
   type Definition,
@@ -174,7 +174,9 @@ class LevelScheduler {
     const rules = this.requested
       .map((level) => ruleOf(level, this.definition))
       .filter((rule) => isWeakLevel(rule) && isDefinedFor(this.seen, rule))
-    for (const [i, decision] of decideWeakLevels(this.seen, rules, this.limits).entries())
-      this.#outcomes.set(rules[i]!.level, decideLevel(this.seen, rules[i]!, this.limits, decision))
+    const flawless = rules.filter((rule) => refutingFlaw(this.seen, rule) === undefined)
+    const decisions = decideWeakLevels(this.seen, flawless, this.limits)
+    for (const rule of rules)
+      this.#outcomes.set(rule.level, decideLevel(this.seen, rule, this.limits, decisions[flawless.indexOf(rule)]))
   }
 }

@@ -1,12 +1,14 @@
 /** Checkers for the session guarantees, individually or combined. */
 import { ArgumentError, checkOptionNames, describeArgument, knownName, normalizeName } from '../../kernel/base/index.js'
 import { applyDoubts, checkedRecording, withDoubts } from '../doubts/index.js'
+import { explainViolation } from '../explain-violation.js'
 import type { FormatDefaults, History, RecordedTransactions } from '../history/index.js'
 import { originOf } from '../history/origins.js'
 import type { CheckResult, HistoryChecker, Limits } from '../verdict.js'
 import {
   type SessionEvidence,
   type SessionGuarantee,
+  type SessionsBroken,
   sessionConflictEvidence,
   sessionFlawEvidence,
   sessionPassEvidence,
@@ -118,10 +120,12 @@ function checkLog(
   limits: Limits,
 ): CheckResult<SessionEvidence> {
   const found = findWrites(log)
-  if (isFlaw(found)) {
-    const evidence = sessionFlawEvidence(log, guarantees, found)
-    return { verdict: 'invalid', reason: reasonOf(evidence), evidence }
-  }
+  const invalid = (evidenceOf: () => SessionsBroken): CheckResult<SessionEvidence> =>
+    explainViolation(`a violation of ${guarantees.join(' and ')}`, () => {
+      const evidence = evidenceOf()
+      return { verdict: 'invalid', reason: reasonOf(evidence), evidence }
+    })
+  if (isFlaw(found)) return invalid(() => sessionFlawEvidence(log, guarantees, found))
   const problem = { log, found, order, encoders: guarantees.map((guarantee) => encoders[guarantee]) }
   const result = judgeSessions(problem, limits)
   switch (result.type) {
@@ -138,9 +142,10 @@ function checkLog(
     }
     case 'broken': {
       const { refutation, choices } = result
-      const broken = sessionConflictEvidence(log, guarantees, refutation)
-      const evidence = choices === undefined ? broken : { ...broken, choices }
-      return { verdict: 'invalid', reason: reasonOf(evidence), evidence }
+      return invalid(() => ({
+        ...sessionConflictEvidence(log, guarantees, refutation),
+        ...(choices !== undefined && { choices }),
+      }))
     }
     case 'stopped':
       return { verdict: 'unknown', reason: 'the search was stopped before it finished' }

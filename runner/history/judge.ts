@@ -27,7 +27,7 @@ import {
   unexplainedViolation,
 } from './outcome.js'
 import { ownSpecificationOf } from './specification.js'
-import { judgeTransactions, type TransactionsOutcome } from './transactions.js'
+import { explanationWarnings, judgeTransactions, type TransactionsOutcome } from './transactions.js'
 import { withoutVacuousPass } from './vacuity.js'
 
 /** Returns the full evidence and the parsed history as well, because a page shows more than the outcome. */
@@ -138,7 +138,15 @@ function judgeIsolation(
   onRead(transactions.transactions.length)
   const judgementOf = (isolation: TransactionsOutcome): HistoryJudgement => {
     const { result, steps } = isolation
-    return { checker: check, model: transactions.type, operations: steps, result, isolation }
+    const notes = explanationWarnings(isolation)
+    return {
+      checker: check,
+      model: transactions.type,
+      operations: steps,
+      result,
+      isolation,
+      ...(notes.length > 0 && { notes }),
+    }
   }
   // After the first violation, the reports of the levels have the verdict, and say more.
   let isViolated = false

@@ -103,21 +103,38 @@ export function judgeTransactions(
   const part = (evidence: IsolationEvidence) => partOf(recorded, evidence, createNamer)
   if (request.check !== ALL) {
     const result = judgeLevel(seen, request.check as IsolationLevel, definition, limits)
-    return { ...counts, result, parts: result.verdict === 'invalid' ? [part(result.evidence!)] : [], anomalies: [] }
+    return { ...counts, result, parts: evidenceOfViolations({ result }).map(part), anomalies: [] }
   }
   const outcomeOf = (lattice: Lattice): TransactionsOutcome => {
-    const violations = lattice.levels.flatMap(({ result }) => (result?.verdict === 'invalid' ? [result.evidence!] : []))
+    const result = resultOf(lattice)
     const anomalies = lattice.anomalies.map((anomaly) => {
       const { name, count, refutes } = anomaly
       const explain = (cite: Cite) =>
         withPlaces(recorded, cite, (noting) => explainAnomaly(seen, anomaly, createNamer(noting)))
       return { name, count, refutes, ...explainWithCitations(explain) }
     })
-    return { ...counts, result: resultOf(lattice), lattice, parts: violations.map(part), anomalies }
+    return { ...counts, result, lattice, parts: evidenceOfViolations({ result, lattice }).map(part), anomalies }
   }
   const report = (partial: Lattice) => onProgress?.(outcomeOf(partial))
   return outcomeOf(judgeLattice(seen, definition, limits, request.keys, report))
 }
+
+type LevelResults = Pick<TransactionsOutcome, 'result' | 'lattice'>
+
+function violationsOf({ result, lattice }: LevelResults): (IsolationResult & { readonly verdict: 'invalid' })[] {
+  const results = lattice === undefined ? [result] : lattice.levels.map((level) => level.result)
+  return results.filter((each) => each?.verdict === 'invalid')
+}
+
+/** The evidence of each violated level that has any, in the order of `parts`. */
+export const evidenceOfViolations = (results: LevelResults): IsolationEvidence[] =>
+  violationsOf(results).flatMap(({ evidence }) => evidence ?? [])
+
+/** Says which evidence could not be built. */
+export const explanationWarnings = (results: LevelResults): string[] => [
+  ...violationsOf(results).flatMap(({ evidence, reason }) => (evidence === undefined ? [reason] : [])),
+  ...(results.lattice?.notes ?? []),
+]
 
 function applyFlags(recorded: RecordedTransactions, { isNilWildcard }: TransactionsRequest): RecordedTransactions {
   if (!isNilWildcard) return recorded

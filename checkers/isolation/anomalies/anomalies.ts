@@ -16,7 +16,14 @@ import {
   isPredicateAntiDependency,
   ruleOf,
 } from '../levels/index.js'
-import { type AccessAt, type Flaw, finalWrite, NONE, type Observations } from '../observations/index.js'
+import {
+  type AccessAt,
+  type Flaw,
+  finalWrite,
+  NONE,
+  type Observations,
+  showsWriterOrder,
+} from '../observations/index.js'
 import { contract } from './contract.js'
 import { type CycleForm, type FoundCycle, findCycles } from './cycles.js'
 import { dependencies } from './dependency-graph.js'
@@ -113,7 +120,7 @@ export function findAnomalies(observations: Observations, options: AnomalyOption
   }
   for (const cycle of found) {
     const { class: name, form, count, isShortest } = cycle
-    const hops = contract(cycle.hops, { rw: cycle.rw }, observations.history.type)
+    const hops = contract(cycle.hops, { rw: cycle.rw }, (key) => showsWriterOrder(observations, key))
     const example = exampleOf(hops, isShortest)
     const isG2 = name === 'G2-item' && example.edges.some(isPredicateAntiDependency)
     anomalies.push({

@@ -4,8 +4,10 @@
  * For lists, the longest read orders the appends, and unobserved appends follow the last observed one. For registers,
  * the initial version comes first, and user assumptions supply any further order. A reader follows its writer and
  * precedes the next version's writer. Session and real-time edges are included. Optional transactions are omitted.
+ *
+ * To stay linear, the graph has a wr edge only from the writer of a list's last element. Those of the other elements
+ * reach the reader along ww edges, which `contract.ts` folds into one wr edge.
  */
-import { type Value, valueKey } from '../../history/index.js'
 import { INITIAL, NEVER, NONE, type Observations, readsByKey, writersByKey } from '../observations/index.js'
 import { addRealTime, DependencyEdges, fanOut, RW, SO, type TransactionGraph, WR, WW, WW_DISPUTED } from './graph.js'
 import type { VersionOrders } from './versions.js'
@@ -41,42 +43,29 @@ function addSessions(edges: DependencyEdges, { count, sessionBefore, isOptional 
 }
 
 function addLists(edges: DependencyEdges, observations: Observations): void {
-  const { keys, chainStart, chain, unseenStart, unseen, isContradicted, readWriter } = observations
+  const { keys, chainStart, chain, unseenStart, unseen, isContradicted, readChainEnd } = observations
   const reads = readsByKey(observations)
-  const repeats = observations.flawCounts.has('duplicate-elements')
-  // Reused per key: each node's last index in the chain, and its index among the unseen appenders.
-  const lastPosition = new Map<number, number>()
+  // Reused per key: each node's index among the unseen appenders.
   const unseenPosition = new Map<number, number>()
   for (let key = 0; key < keys.length; key += 1) {
     const [first, end] = [chainStart[key]!, chainStart[key + 1]!]
     const ww = isContradicted[key] === 1 ? WW_DISPUTED : WW
-    lastPosition.clear()
-    for (let at = first; at < end; at += 1) {
-      lastPosition.set(chain[at]!, at)
-      if (at + 1 < end) edges.add(chain[at]!, chain[at + 1]!, ww, key)
-    }
+    for (let at = first; at + 1 < end; at += 1) edges.add(chain[at]!, chain[at + 1]!, ww, key)
     const rest = unseen.subarray(unseenStart[key]!, unseenStart[key + 1]!)
-    const beforeRest: [number, number][] = end > first && rest.length > 0 ? [[chain[end - 1]!, ww]] : []
+    // An append that the longest list lacks may be in a list that contradicts it, so it need not have come later.
+    const isRestLater = isContradicted[key] === 0
+    const beforeRest: [number, number][] = end > first && isRestLater ? [[chain[end - 1]!, WW]] : []
     for (let i = reads.start[key]!; i < reads.start[key + 1]!; i += 1) {
-      const [reader, writer] = [reads.reader[i]!, readWriter[reads.read[i]!]!]
-      const at = writer === INITIAL ? first - 1 : lastPosition.get(writer)
-      if (at === undefined || (repeats && repeatsElements(observations, reader, reads.read[i]!))) continue
-      if (at + 1 === end) {
-        if (rest.length > 0) beforeRest.push([reader, RW])
-      } else if (chain[at + 1] !== reader) edges.add(reader, chain[at + 1]!, RW, key)
+      const [reader, next] = [reads.reader[i]!, readChainEnd[reads.read[i]!]!]
+      if (next === NONE) continue
+      if (next === end) beforeRest.push([reader, RW])
+      else if (chain[next] !== reader) edges.add(reader, chain[next]!, RW, key)
     }
-    if (beforeRest.length === 0) continue
+    if (rest.length === 0 || beforeRest.length === 0) continue
     unseenPosition.clear()
     for (const [position, node] of rest.entries()) unseenPosition.set(node, position)
     fanOut(edges, beforeRest, rest, key, (node) => unseenPosition.get(node))
   }
-}
-
-/** Whether a read has duplicates. Its last element then need not be the newest version that it saw. */
-function repeatsElements({ history, transactionOf, readAccess }: Observations, reader: number, read: number): boolean {
-  const { value } = history.transactions[transactionOf[reader]!]!.accesses[readAccess[read]!]!
-  const list = Array.isArray(value) ? (value as readonly Value[]) : []
-  return new Set(list.map(valueKey)).size < list.length
 }
 
 function addRegisters(edges: DependencyEdges, observations: Observations, versions: VersionOrders): void {

@@ -9,6 +9,7 @@ import {
   type Observations,
   readAt,
   readsByKey,
+  showsWriterOrder,
   writtenBy,
 } from '../observations/index.js'
 import { components } from './components.js'
@@ -86,7 +87,6 @@ export function writeSkews(
 ): WriteSkews {
   const { of } = components(graph, ALL_KINDS & ~(SO | RT), 1)
   const budget: EdgeBudget = { edges: HOPS_MAX }
-  const isList = observations.history.type === 'list-append'
   const missedBy = new Map<number, ReadonlyMap<number, Hop>>()
   const missed = (node: number) => {
     let hops = missedBy.get(node)
@@ -94,7 +94,7 @@ export function writeSkews(
       // An rw edge on a key that this transaction also writes implies overlapping write sets.
       const own = writtenBy(observations, node)
       const next = hopsFrom(graph, node, RW, budget).filter(({ key }) => !own.includes(key))
-      const inside = (isList ? extendAlongWw(graph, next, budget) : next).filter(({ to }) => of[to] === of[node])
+      const inside = extendAlongWw(graph, observations, next, budget).filter(({ to }) => of[to] === of[node])
       hops = new Map(inside.reverse().map((hop) => [hop.to, hop]))
       missedBy.set(node, hops)
     }
@@ -116,10 +116,16 @@ export function writeSkews(
 }
 
 /** Extends rw hops along ww edges: a reader that missed a list version also missed all later ones. */
-function extendAlongWw(graph: TransactionGraph, missed: readonly Hop[], budget: EdgeBudget): readonly Hop[] {
+function extendAlongWw(
+  graph: TransactionGraph,
+  observations: Observations,
+  missed: readonly Hop[],
+  budget: EdgeBudget,
+): readonly Hop[] {
   const all = [...missed]
   const known = new Set(missed.map(({ to, key }) => `${key} ${to}`))
   for (const { from, to, kind, key } of all) {
+    if (!showsWriterOrder(observations, key)) continue
     for (const later of budget.edges < 0 ? [] : hopsFrom(graph, to, WW | WW_DISPUTED, budget)) {
       const name = `${key} ${later.to}`
       if (later.key !== key || known.has(name)) continue

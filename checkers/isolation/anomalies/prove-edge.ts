@@ -4,6 +4,7 @@ import type { Edge, OrderProof } from '../levels/index.js'
 import {
   type AccessAt,
   finalWrite,
+  forEachWriterRead,
   INITIAL,
   NONE,
   type Observations,
@@ -49,7 +50,15 @@ interface RwWitness {
 }
 
 function readFrom(observations: Observations, { from, to, key }: Hop) {
-  const read = readsOf(observations, to, key).find(({ writer }) => writer === from)!
+  const reads = readsOf(observations, to, key)
+  const hasReadFrom = ({ index }: ReadOfKey): boolean => {
+    let isFound = false
+    forEachWriterRead(observations, index, (writer) => {
+      isFound ||= writer === from
+    })
+    return isFound
+  }
+  const read = reads.find(({ writer }) => writer === from) ?? reads.find(hasReadFrom)!
   return { write: finalWrite(observations, from, key), read: read.at, ...predicateMark(observations, read.at) }
 }
 
@@ -83,12 +92,13 @@ function missedInList(observations: Observations, { from, to, key }: Hop): RwWit
     at,
     position: shown.get(value) ?? Infinity,
   }))
-  for (const { at: read, writer } of readsOf(observations, from, key)) {
+  for (const { at: read, index, writer } of readsOf(observations, from, key)) {
+    if (observations.readChainEnd[index] === NONE) continue
     const write = writer === INITIAL ? undefined : finalWrite(observations, writer, key)
-    const version = write === undefined ? NONE : shown.get(valueKey(valueAt(observations, write)))
-    if (version === undefined) continue
+    // The list is a prefix of the longest one, so its length tells which elements it lacks.
+    const { length } = (valueAt(observations, read) ?? []) as readonly Value[]
     const missed = later
-      .filter(({ position }) => position > version)
+      .filter(({ position }) => position >= length)
       .sort((a, b) => (a.position < b.position ? -1 : 0))[0]
     if (missed === undefined) continue
     const proof: OrderProof =
@@ -175,13 +185,20 @@ function appendsOf(observations: Observations, node: number, key: number) {
   return appends
 }
 
+interface ReadOfKey {
+  readonly at: AccessAt
+  /** Index into the columns of reads. */
+  readonly index: number
+  readonly writer: number
+}
+
 /** Returns a node's reads of a key. Omitted rows come last, because an item dependency refutes more levels. */
-function readsOf(observations: Observations, node: number, key: number) {
+function readsOf(observations: Observations, node: number, key: number): ReadOfKey[] {
   const { readStart, readKey, readWriter, isOmitted } = observations
   const reads: number[] = []
   for (let read = readStart[node]!; read < readStart[node + 1]!; read += 1) if (readKey[read] === key) reads.push(read)
   reads.sort((a, b) => isOmitted[a]! - isOmitted[b]!)
-  return reads.map((read) => ({ at: readAt(observations, node, read), writer: readWriter[read]! }))
+  return reads.map((read) => ({ at: readAt(observations, node, read), index: read, writer: readWriter[read]! }))
 }
 
 function valueAt({ history }: Observations, { transaction, access }: AccessAt): Value {

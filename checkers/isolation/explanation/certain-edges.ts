@@ -7,6 +7,7 @@ import type { Edge, ExtraOrder, LevelRule, OrderProof } from '../levels/index.js
 import {
   AMBIGUOUS_WRITER,
   finalWrite,
+  forEachWriterRead,
   INITIAL,
   NONE,
   type Observations,
@@ -52,19 +53,22 @@ function readEdges(seen: Observations, sources: ReadonlyMap<number, number>): Re
   const edges: ReadEdge[] = []
   for (let to = 0; to < seen.count; to += 1) {
     for (let read = seen.readStart[to]!; read < seen.readStart[to + 1]!; read += 1) {
-      const from = sourceOf(seen, sources, read)
       const key = seen.readKey[read]!
-      if (from < 0) continue
       const at = readAt(seen, to, read)
-      edges.push({
-        type: 'wr',
-        from,
-        to,
-        key,
-        write: finalWrite(seen, from, key),
-        read: at,
-        ...predicateMark(seen, at),
-      })
+      const add = (from: number): void => {
+        edges.push({
+          type: 'wr',
+          from,
+          to,
+          key,
+          write: finalWrite(seen, from, key),
+          read: at,
+          ...predicateMark(seen, at),
+        })
+      }
+      const chosen = sources.get(read)
+      if (chosen === undefined) forEachWriterRead(seen, read, add)
+      else if (chosen !== INITIAL) add(chosen)
     }
   }
   return edges

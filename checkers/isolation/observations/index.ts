@@ -14,6 +14,14 @@ export { observeItems } from './observe-items.js'
 export { withDistinctPlaceholders } from './placeholders.js'
 export { areCopiesOfRow } from './predicate-reads.js'
 export { explainsRead } from './resolver.js'
-export { finalWrite, finalWriteAfter, predicateMark, readAt, writtenBy } from './steps.js'
+export {
+  finalWrite,
+  finalWriteAfter,
+  forEachWriterRead,
+  predicateMark,
+  readAt,
+  showsWriterOrder,
+  writtenBy,
+} from './steps.js'
 export { UncertainReads } from './unknown-writes.js'
 export { withoutAmbiguousReads, withoutPredicateAntiDependencies } from './views.js'

@@ -3,16 +3,18 @@ import { sameValue, type Value, valueKey } from '../../history/index.js'
 import { ABORTED, COMMITTED, type Columns, NO_STEP, UNKNOWN_END } from './columns.js'
 import { type Flaw, Flaws } from './flaws.js'
 import { type LongestLists, listOf, longestLists, sharedPrefix, UNSEEN } from './longest.js'
-import { INITIAL } from './observations.js'
+import { INITIAL, NONE } from './observations.js'
 import { Reads } from './reads.js'
 
-interface ListContext {
+export interface ListContext {
   readonly columns: Columns
   readonly longest: LongestLists
   readonly flaws: Flaws
   readonly reads: Reads
   /** 1 for an indeterminate transaction whose append was observed. */
   readonly isCommitted: Uint8Array
+  /** Per step: the number of other transactions' elements in a list that is a prefix of the longest, or `NONE`. */
+  readonly prefixLength: Int32Array
 }
 
 /** The external reads of all committed transactions. O(steps + elements). */
@@ -27,6 +29,7 @@ export function readLists(columns: Columns): ListContext {
     flaws,
     reads: new Reads(columns, flaws),
     isCommitted: markObservedWriters(columns, longest),
+    prefixLength: new Int32Array(key.length).fill(NONE),
   }
   for (let t = 0; t + 1 < start.length; t += 1) {
     context.reads.begin()
@@ -57,10 +60,13 @@ function readList(context: ListContext, step: number, t: number, appendsTo: bool
   const list = listOf(columns, step)
   const isPrefix = step === longest.step[k] || checkPrefix(context, step, list)
   const appendAt = (i: number) => (isPrefix ? longest.appends[longest.start[k]! + i]! : longest.appendOf(k, list[i]!))
-  if (appendsTo && !checkOwnAppends(context, { step, list, isPrefix, appendAt })) return
-  const foreign = list.length - (appendsTo ? ownAppends(columns, step, t) : 0)
+  const hasOwnAppends = !appendsTo || checkOwnAppends(context, { step, list, isPrefix, appendAt })
+  // These are checked in any case, because they may refute a weaker level than a flaw in the own appends does.
   if (isPrefix) flawsOfPrefix(context, step, list)
   else flawsOfOther(context, step, list, appendAt)
+  if (!hasOwnAppends) return
+  const foreign = list.length - (appendsTo ? ownAppends(columns, step, t) : 0)
+  if (isPrefix) context.prefixLength[step] = foreign
   reads.compare(step, (before) => isSameForeign(columns, before, list, foreign))
   if (foreign === 0) {
     reads.add(step, INITIAL)

@@ -70,8 +70,13 @@ export interface Observations {
   /** Offsets: node n's external reads are [readStart[n], readStart[n + 1]), in step order. Omits flawed reads. */
   readonly readStart: Int32Array
   readonly readKey: Int32Array
-  /** Writer of each read: a node, `INITIAL` or `AMBIGUOUS_WRITER`. */
+  /** Writer of the version that each read returned: a node, `INITIAL` or `AMBIGUOUS_WRITER`. For a list, that of its last element. */
   readonly readWriter: Int32Array
+  /**
+   * The end in `chain` of the writers whose elements each read returned, without the reader's own. `NONE` for a register,
+   * and for a list that is no prefix of the longest one.
+   */
+  readonly readChainEnd: Int32Array
   /** Step index of each read within its transaction. */
   readonly readAccess: Int32Array
   /** 1 for a row that a predicate read did not return. Its writers are those of the versions that do not match. */
@@ -90,6 +95,11 @@ export interface Observations {
   readonly longest: { readonly transaction: Int32Array; readonly access: Int32Array }
   /** Lists only: 1 for a key with incompatible reads. */
   readonly isContradicted: Uint8Array
+  /**
+   * Lists only: 1 for a key on which some node has several places, in `chain` or among `unseen`. The order of the key's
+   * writers is then not transitive: one may precede the node's second place, and another follow its first.
+   */
+  readonly hasSplitWriter: Uint8Array
   /** Lists only: offsets into `unseen`, per key. */
   readonly unseenStart: Int32Array
   /** Nodes with an unobserved append. They follow the key's chain in any order. */

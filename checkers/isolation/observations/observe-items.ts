@@ -1,12 +1,11 @@
 /** Builds `Observations` from a history whose steps are all on single keys. */
 
 import { getOrInsert } from '../../../kernel/base/index.js'
-import { groupItems } from '../../../kernel/base/integers/index.js'
 import { HistoryError } from '../../history/index.js'
 import { Candidates } from './candidates.js'
-import { COMMITTED, type Columns, columnsOf, NO_STEP } from './columns.js'
-import { readLists } from './lists.js'
-import { type LongestLists, UNSEEN } from './longest.js'
+import { chainsOf, noChains } from './chains.js'
+import { COMMITTED, type Columns, columnsOf } from './columns.js'
+import { type ListContext, readLists } from './lists.js'
 import { NEVER, NONE, type Observations, type TransactionHistory } from './observations.js'
 import type { Reads } from './reads.js'
 import { observedUnknown, readRegisters } from './registers.js'
@@ -23,8 +22,9 @@ export function observeItems(history: TransactionHistory): Observations {
     const { isCommitted, mayBeCommitted } = observedUnknown(columns, reads)
     return finish(columns, reads, flaws, isCommitted, mayBeCommitted)
   }
-  const { reads, flaws, isCommitted, longest } = readLists(columns)
-  return finish(columns, reads, flaws, isCommitted, new Uint8Array(isCommitted.length), longest)
+  const lists = readLists(columns)
+  const { reads, flaws, isCommitted } = lists
+  return finish(columns, reads, flaws, isCommitted, new Uint8Array(isCommitted.length), lists)
 }
 
 type FoundFlaws = { readonly all: Observations['flaws']; readonly counts: Observations['flawCounts'] }
@@ -35,14 +35,14 @@ function finish(
   flaws: FoundFlaws,
   isCommitted: Uint8Array,
   mayBeCommitted: Uint8Array,
-  longest?: LongestLists,
+  lists?: ListContext,
 ): Observations {
   const { history, keys } = columns
   const nodes = nodesOf(columns, isCommitted, mayBeCommitted)
   const order = orderOf(columns, nodes)
   const readColumns = readsOf(columns, reads, nodes)
   const writes = writesOf(columns, nodes.transactionOf)
-  const chains = chainsOf(columns, nodes, longest)
+  const chains = lists === undefined ? noChains(keys.values.length, reads.count) : chainsOf(lists, nodes)
   return {
     history,
     hasPredicates: reads.hasPredicates,
@@ -160,71 +160,4 @@ function writesOf({ start, isFinal, key }: Columns, transactionOf: Int32Array) {
     }
   }
   return { writeStart, writeKey, writeAccess }
-}
-
-function chainsOf(columns: Columns, nodes: Nodes, longest: LongestLists | undefined) {
-  const count = columns.keys.values.length
-  const chainStart = new Int32Array(count + 1)
-  const locations = { transaction: new Int32Array(count).fill(NONE), access: new Int32Array(count).fill(NONE) }
-  if (!longest) {
-    const none = new Int32Array()
-    const isContradicted = new Uint8Array(count)
-    return { chainStart, chain: none, unseenStart: chainStart, unseen: none, longest: locations, isContradicted }
-  }
-  const chain: number[] = []
-  for (let k = 0; k < count; k += 1) {
-    const step = longest.step[k]!
-    if (step !== NO_STEP) {
-      const { transaction, access } = columns.at(step)
-      locations.transaction[k] = transaction
-      locations.access[k] = access
-      appendChain(chain, columns, nodes, longest, k)
-    }
-    chainStart[k + 1] = chain.length
-  }
-  const { isContradicted } = longest
-  return {
-    chainStart,
-    chain: Int32Array.from(chain),
-    ...unseenOf(columns, nodes, longest),
-    longest: locations,
-    isContradicted,
-  }
-}
-
-/** Adds the writers of a key's longest list to `chain`, merging consecutive repeats. */
-function appendChain(
-  chain: number[],
-  { transaction }: Columns,
-  { nodeOf }: Nodes,
-  longest: LongestLists,
-  k: number,
-): void {
-  const { start, appends, position } = longest
-  let before = NONE
-  for (let i = start[k]!; i < start[k + 1]!; i += 1) {
-    const append = appends[i]!
-    // Use only the first occurrence of a duplicate.
-    if (append === NO_STEP || position[append] !== i - start[k]!) continue
-    const node = nodeOf[transaction[append]!]!
-    if (node === NONE || node === before) continue
-    chain.push(node)
-    before = node
-  }
-}
-
-function unseenOf({ start, key, isWrite, keys }: Columns, { transactionOf }: Nodes, { position }: LongestLists) {
-  const lastNode = new Int32Array(keys.size)
-  const { start: unseenStart, items: unseen } = groupItems(keys.size, (put) => {
-    lastNode.fill(NONE)
-    for (const [node, t] of transactionOf.entries()) {
-      for (let step = start[t]!; step < start[t + 1]!; step += 1) {
-        const k = key[step]!
-        if (isWrite[step] === 0 || position[step] !== UNSEEN || lastNode[k] === node) continue
-        lastNode[k] = node
-        put(k, node)
-      }
-    }
-  })
-  return { unseenStart, unseen }
 }

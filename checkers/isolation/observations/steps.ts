@@ -22,10 +22,27 @@ export function readAt({ transactionOf, readAccess }: Observations, node: number
   return { transaction: transactionOf[node]!, access: readAccess[read]! }
 }
 
+/**
+ * Visits the nodes that a read has read from: the writer of a register's version, or the writer of every element of a
+ * list. The writer of the version comes first. O(writers).
+ */
+export function forEachWriterRead(seen: Observations, read: number, visit: (writer: number) => void): void {
+  const { readKey, readWriter, readChainEnd, chainStart, chain } = seen
+  const last = readWriter[read]!
+  if (last < 0) return
+  visit(last)
+  const first = chainStart[readKey[read]!]!
+  for (let at = readChainEnd[read]! - 1; at >= first; at -= 1) if (chain[at] !== last) visit(chain[at]!)
+}
+
 /** Returns the field that marks an edge of this read as a predicate dependency, if it is one. */
 export function predicateMark({ history }: Observations, { transaction, access }: AccessAt): { predicate?: true } {
   return history.transactions[transaction]!.accesses[access]!.isOmitted ? { predicate: true } : {}
 }
+
+/** Whether the longest read of a key gives each of its writers one place, so that their order is transitive. No read of a register does. */
+export const showsWriterOrder = ({ history, hasSplitWriter }: Observations, key: number): boolean =>
+  history.type === 'list-append' && hasSplitWriter[key] === 0
 
 export function writtenBy({ writeStart, writeKey }: Observations, node: number): Int32Array {
   return writeKey.subarray(writeStart[node], writeStart[node + 1])

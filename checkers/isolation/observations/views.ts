@@ -70,6 +70,7 @@ function remapReads(seen: Observations, keyOf: (read: number) => number) {
     readStart,
     readKey: keys.values.slice(0, keys.length),
     readWriter: reads.map((read) => seen.readWriter[read]!),
+    readChainEnd: reads.map((read) => seen.readChainEnd[read]!),
     readAccess: reads.map((read) => seen.readAccess[read]!),
     isOmitted: new Uint8Array(reads.length),
     candidates,

@@ -58,7 +58,8 @@ class CommitOrderSearch {
     for (const source of sources) this.committed |= 1 << source
     this.follows =
       order === 'none' ? facts.session.map(() => 0) : [...facts[order === 'session' ? 'session' : 'sessionAndTime']]
-    for (const [i, source] of sources.entries()) this.follows[facts.reads[i]!.reader]! |= 1 << source
+    for (const [i, source] of sources.entries())
+      this.follows[facts.reads[i]!.reader]! |= (1 << source) | facts.reads[i]!.appenders
     this.shown = facts.session.map((_, t) => facts.shown.reduce((all, rows) => all | rows[t]!, 0))
     this.written = facts.session.map((_, t) =>
       facts.writers.reduce((all, set, key) => all | (((set >> t) & 1) << key), 0),
@@ -125,7 +126,8 @@ class CommitOrderSearch {
 
   private readBefore(t3: number, i: number): number {
     let set = 0
-    for (let j = 0; j < i; j += 1) if (this.facts.reads[j]!.reader === t3) set |= 1 << this.sources[j]!
+    for (let j = 0; j < i; j += 1)
+      if (this.facts.reads[j]!.reader === t3) set |= (1 << this.sources[j]!) | this.facts.reads[j]!.appenders
     return set
   }
 

@@ -45,8 +45,8 @@ function relationsOf(
 ): Relations {
   const [wr, rw] = [[...emptyRelation(facts)], [...emptyRelation(facts)]]
   for (const [i, t1] of sources.entries()) {
-    const { reader: t3, key } = facts.reads[i]!
-    wr[t3]! |= 1 << t1
+    const { reader: t3, key, appenders } = facts.reads[i]!
+    wr[t3]! |= (1 << t1) | appenders
     for (const t2 of numbers(facts.size)) if (t2 !== t3 && has(orders[key]![t2]!, t1)) rw[t2]! |= 1 << t3
   }
   return { S, wr, ww: orders.reduce(union, emptyRelation(facts)), rw }
@@ -76,7 +76,7 @@ function isAllowed(kind: Kind, { S, wr, ww, rw }: Relations): boolean {
   }
 }
 
-/** Whether no read returns a version overwritten by the source of an earlier read in its transaction. */
+/** Whether no read returns a version overwritten by a transaction that an earlier read of its own has read from. */
 function neverReadsBackwards(
   { reads }: HistoryFacts,
   sources: readonly number[],
@@ -84,7 +84,10 @@ function neverReadsBackwards(
 ): boolean {
   return reads.every(({ reader, key }, i) => {
     const t1 = sources[i]!
-    return reads.slice(0, i).every((earlier, j) => earlier.reader !== reader || !has(orders[key]![sources[j]!]!, t1))
+    const seen = reads
+      .slice(0, i)
+      .flatMap((earlier, j) => (earlier.reader === reader ? [sources[j]!, ...members(earlier.appenders)] : []))
+    return seen.every((t2) => !has(orders[key]![t2]!, t1))
   })
 }
 

@@ -15,6 +15,8 @@ interface ExternalRead {
   readonly key: number
   /** Possible writers; more than one only if values repeat. */
   readonly candidates: readonly number[]
+  /** The writers of all elements of a list, apart from the reader. It has read from each of them. */
+  readonly appenders: number
 }
 
 export interface HistoryFacts {
@@ -158,7 +160,7 @@ class FactCollector {
     if (isInitial) candidates.unshift(FIRST)
     // The value is aborted, intermediate or the reader's own later write.
     if (candidates.length === 0) this.refute('read-committed')
-    this.reads.push({ reader, key, candidates })
+    this.reads.push({ reader, key, candidates, appenders: 0 })
   }
 
   private addList(reader: number, key: number, value: Value, own: readonly Access[]): void {
@@ -175,7 +177,8 @@ class FactCollector {
     const last = writes[foreign.length - 1]
     const isOwnLater = writes.slice(0, foreign.length).some((write) => write?.by === reader)
     if (isAborted || isOwnLater || last?.isFinal === false) this.refute('read-committed')
-    this.reads.push({ reader, key, candidates: foreign.length === 0 ? [FIRST] : last ? [last.by] : [] })
+    const appenders = setOf(writes.slice(0, foreign.length).flatMap((write) => write?.by ?? []))
+    this.reads.push({ reader, key, candidates: foreign.length === 0 ? [FIRST] : last ? [last.by] : [], appenders })
   }
 
   /**

@@ -145,7 +145,14 @@ describe('flaws, and the levels that still hold', () => {
 
   test('an unknown transaction committed if it appended any element of a list', () => {
     const text = 's0 unknown: a x 1, a y 1\ns1: a x 2\ns2: r x [1 2], r y nil'
-    expect(levelsOf(text, 'adya')).toEqual(['read-uncommitted', 'read-committed', 'read-atomic', 'causal'])
+    expect(levelsOf(text, 'adya')).toEqual(['read-uncommitted', 'read-committed'])
+  })
+
+  test('a reader of a list has read from the writer of every element', () => {
+    const writers = 's0: a x 1, a y 1\ns1: a x 2\n'
+    expect(levelsOf(`${writers}s2: r x [1 2], r y []`, 'adya')).toEqual(['read-uncommitted', 'read-committed'])
+    expect(levelsOf(`${writers}s2: r x [1 2], r y []`, 'biswas-enea')).toEqual(['read-uncommitted'])
+    expect(levelsOf(`${writers}s2: r x [2], r y []`, 'adya')).toContain('serializable')
   })
 
   test('one valid candidate writer suffices', () => {

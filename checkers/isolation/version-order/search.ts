@@ -43,8 +43,8 @@ const TOO_LARGE = {
 export const hasReachedMemoryLimit = (decision: object): boolean => decision === TOO_LARGE
 
 /**
- * Exact for every level but read uncommitted; returns `unknown` only at a limit. `configurations` bounds the solver's
- * conflicts (default: one million).
+ * Exact from causal up, and for registers from read committed up; returns `unknown` only at a limit. `configurations`
+ * bounds the solver's conflicts (default: one million).
  */
 export function decideBySearch(observations: Observations, rule: LevelRule, limits: Limits): Decision {
   if (observations.candidates.total > CANDIDATES_MAX) return TOO_LARGE

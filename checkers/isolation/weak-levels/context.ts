@@ -65,7 +65,7 @@ export class InferenceContext {
     })
   }
 
-  /** All observed edges: `visible` plus list order. */
+  /** The observed order: list order, and enough edges of `visible` to imply all of them. */
   get base(): Precedence {
     const { observations, bySession: sessions } = this
     if (observations.chain.length === 0) return this.visible

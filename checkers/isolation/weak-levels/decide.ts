@@ -1,6 +1,6 @@
 /**
- * Exact decision procedure for read uncommitted through causal, given unambiguous reads. A level holds iff the ordering
- * constraints that it forces are acyclic.
+ * Exact decision procedure for read uncommitted through causal, given unambiguous reads and no flaw that refutes the
+ * level. A level holds iff the ordering constraints that it forces are acyclic.
  *
  * Sources: Biswas & Enea (2019), for polynomial time; Møldrup & Pavlogiannis, "AWDIT: an optimal weak database
  * isolation tester" (2025), for the reduced edge sets. Unlike AWDIT, each round sorts the known edges topologically and

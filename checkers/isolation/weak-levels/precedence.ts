@@ -1,6 +1,6 @@
 /** Predecessor lists of the observed edges: session order, reads-from and list order. */
 import { groupItems } from '../../../kernel/base/integers/index.js'
-import type { Observations } from '../observations/index.js'
+import { forEachWriterRead, type Observations } from '../observations/index.js'
 
 /** CSR predecessor lists: a node's predecessors are in `before` at [start[node], start[node + 1]). */
 export interface Precedence {
@@ -35,10 +35,14 @@ function forEachEdge(observations: Observations, kinds: EdgeKinds, visit: (from:
     if (sessions && sessionBefore[node]! >= 0) visit(sessionBefore[node]!, node)
     if (!reads) continue
     let last = -1
-    for (let read = readStart[node]!; read < readStart[node + 1]!; read += 1) {
-      const writer = readWriter[read]!
+    const visitWriter = (writer: number): void => {
       if (writer >= 0 && writer !== last) visit(writer, node)
       last = writer
+    }
+    for (let read = readStart[node]!; read < readStart[node + 1]!; read += 1) {
+      // With the order of the lists, the edges from the writers of earlier elements follow by transitivity.
+      if (lists) visitWriter(readWriter[read]!)
+      else forEachWriterRead(observations, read, visitWriter)
     }
   }
   if (!lists) return

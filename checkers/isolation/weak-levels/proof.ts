@@ -1,5 +1,5 @@
 /** Extracts a refutation's core: the transactions on a short cycle and the witnesses of its edges. */
-import type { Observations } from '../observations/index.js'
+import { forEachWriterRead, type Observations } from '../observations/index.js'
 import type { InferenceContext } from './context.js'
 import type { ForcedEdge } from './forced.js'
 import { type PrecedenceGraph, shortPrecedenceCycle } from './short-cycle.js'
@@ -37,12 +37,8 @@ function addVisibilityWitness(
 /**
  * Returns a shortest visibility path from writer to reader, inclusive. Any distance within a session is one BFS step.
  */
-function visibilityPath(
-  { count, sessionBefore, readStart, readWriter }: Observations,
-  bySession: boolean,
-  writer: number,
-  reader: number,
-): number[] {
+function visibilityPath(observations: Observations, bySession: boolean, writer: number, reader: number): number[] {
+  const { count, sessionBefore, readStart } = observations
   const next = new Map([[reader, reader]])
   const queue = [reader]
   // Marks nodes whose session predecessors have already been scanned.
@@ -54,7 +50,8 @@ function visibilityPath(
       next.set(before, node)
       queue.push(before)
     }
-    for (let read = readStart[node]!; read < readStart[node + 1]!; read += 1) reach(readWriter[read]!)
+    for (let read = readStart[node]!; read < readStart[node + 1]!; read += 1)
+      forEachWriterRead(observations, read, reach)
     if (!bySession) continue
     for (let before = sessionBefore[node]!; before >= 0 && isScanned[before] === 0; before = sessionBefore[before]!) {
       isScanned[before] = 1

@@ -1,10 +1,10 @@
 /**
  * Read atomic: a transaction that reads from `a`, or follows it in a session, sees all of `a`'s writes. Any other
- * version of those keys that it reads must be newer.
+ * version of those keys that it reads must be newer. The reader of a list reads from the writer of every element.
  * Source: AWDIT's O(n^1.5) algorithm, which scans the smaller of the read and write sets and keeps only the last writer
  * per key and session.
  */
-import { AMBIGUOUS_WRITER, NONE } from '../observations/index.js'
+import { AMBIGUOUS_WRITER, forEachWriterRead, NONE } from '../observations/index.js'
 import type { InferenceContext } from './context.js'
 import type { ForcedEdges } from './forced.js'
 
@@ -19,10 +19,31 @@ function forceByReads({ observations, writes, watch }: InferenceContext, forced:
   const keySeen = new Int32Array(keys.length).fill(NONE)
   const readFrom = new Int32Array(keys.length)
   const read = new Int32Array(keys.length)
-  for (let node = 0; node < count; node += 1) {
+  let node = 0
+  let readKeys = 0
+  const requireAllWrites = (writer: number): void => {
+    if (writerSeen[writer] === node) return
+    writerSeen[writer] = node
+    const first = writeStart[writer]!
+    const end = writeStart[writer + 1]!
+    if (end - first <= readKeys) {
+      for (let write = first; write < end; write += 1) {
+        const key = writeKey[write]!
+        if (keySeen[key] === node) forced.offer(writer, readFrom[key]!, node, key)
+      }
+    } else {
+      for (let i = 0; i < readKeys; i += 1) {
+        const key = read[i]!
+        if (writes.indexOf(writer, key) !== NONE) forced.offer(writer, readFrom[key]!, node, key)
+      }
+    }
+  }
+  for (; node < count; node += 1) {
     watch.step()
     const [from, to] = [readStart[node]!, readStart[node + 1]!]
-    let readKeys = 0
+    // A single read returns all that its writers wrote to its key, or a newer version.
+    if (to - from < 2) continue
+    readKeys = 0
     for (let at = from; at < to; at += 1) {
       const [key, writer] = [readKey[at]!, readWriter[at]!]
       if (writer === AMBIGUOUS_WRITER) continue
@@ -36,23 +57,7 @@ function forceByReads({ observations, writes, watch }: InferenceContext, forced:
         forced.offer(readFrom[key]!, writer, node, key)
       }
     }
-    for (let at = from; at < to; at += 1) {
-      const writer = readWriter[at]!
-      if (writer < 0 || writerSeen[writer] === node) continue
-      writerSeen[writer] = node
-      const [first, end] = [writeStart[writer]!, writeStart[writer + 1]!]
-      if (end - first <= readKeys) {
-        for (let write = first; write < end; write += 1) {
-          const key = writeKey[write]!
-          if (keySeen[key] === node) forced.offer(writer, readFrom[key]!, node, key)
-        }
-      } else {
-        for (let i = 0; i < readKeys; i += 1) {
-          const key = read[i]!
-          if (writes.indexOf(writer, key) !== NONE) forced.offer(writer, readFrom[key]!, node, key)
-        }
-      }
-    }
+    for (let at = from; at < to; at += 1) forEachWriterRead(observations, at, requireAllWrites)
   }
 }
 

@@ -3,7 +3,7 @@
  * one of `a`'s keys from `b`, then `a` precedes `b`.
  * Source: AWDIT's O(n^1.5) algorithm, which needs only the first later read of each key from another writer.
  */
-import { AMBIGUOUS_WRITER, NONE } from '../observations/index.js'
+import { AMBIGUOUS_WRITER, forEachWriterRead, NONE } from '../observations/index.js'
 import type { InferenceContext } from './context.js'
 import type { ForcedEdges } from './forced.js'
 
@@ -22,28 +22,33 @@ export function forceReadCommitted({ observations, writes, watch }: InferenceCon
     const other = nearest[key] === writer ? second[key]! : nearest[key]!
     if (other !== NO_WRITER) forced.offer(writer, other, reader, key)
   }
-  for (let node = 0; node < count; node += 1) {
+  let [node, read, laterKeys] = [0, 0, 0]
+  const noteFirstRead = (writer: number): void => {
+    if (firstOf[writer]! < readStart[node]!) firstOf[writer] = read
+  }
+  const relateToLaterReads = (writer: number): void => {
+    if (firstOf[writer] !== read) return
+    const first = writeStart[writer]!
+    const end = writeStart[writer + 1]!
+    if (end - first <= laterKeys) {
+      for (let write = first; write < end; write += 1)
+        if (stamp[writeKey[write]!] === node) relate(writer, writeKey[write]!, node)
+    } else {
+      for (let at = 0; at < laterKeys; at += 1)
+        if (writes.indexOf(writer, later[at]!) !== NONE) relate(writer, later[at]!, node)
+    }
+  }
+  for (; node < count; node += 1) {
     watch.step()
     const [from, to] = [readStart[node]!, readStart[node + 1]!]
     if (to - from < 2) continue
-    for (let read = from; read < to; read += 1) {
-      const writer = readWriter[read]!
-      if (writer >= 0 && firstOf[writer]! < from) firstOf[writer] = read
-    }
-    let laterKeys = 0
-    for (let read = to - 1; read >= from; read -= 1) {
+    // No read follows the last one, so its writers constrain nothing.
+    for (read = from; read < to - 1; read += 1) forEachWriterRead(observations, read, noteFirstRead)
+    laterKeys = 0
+    for (read = to - 1; read >= from; read -= 1) {
       const writer = readWriter[read]!
       if (writer === AMBIGUOUS_WRITER) continue
-      if (writer >= 0 && firstOf[writer] === read) {
-        const [first, end] = [writeStart[writer]!, writeStart[writer + 1]!]
-        if (end - first <= laterKeys) {
-          for (let write = first; write < end; write += 1)
-            if (stamp[writeKey[write]!] === node) relate(writer, writeKey[write]!, node)
-        } else {
-          for (let at = 0; at < laterKeys; at += 1)
-            if (writes.indexOf(writer, later[at]!) !== NONE) relate(writer, later[at]!, node)
-        }
-      }
+      if (laterKeys > 0) forEachWriterRead(observations, read, relateToLaterReads)
       const key = readKey[read]!
       if (stamp[key] !== node) {
         stamp[key] = node

@@ -5,7 +5,7 @@ import type { Drawing, PageCycle } from '../../../checkers/history/page/index.js
 import type { Edge } from '../../../checkers/isolation/levels/index.js'
 import { withCommas } from '../../../traces/render/index.js'
 import type { TransactionsOutcome } from '../transactions.js'
-import { coveredAnomalies } from '../transactions.js'
+import { coveredAnomalies, evidenceOfViolations } from '../transactions.js'
 import type { PageFinding } from './finding.js'
 import { citedTransactions, truncateForPage } from './sentences.js'
 
@@ -16,12 +16,7 @@ export function transactionParts({
   result,
   transactions,
 }: TransactionsOutcome): PageFinding[] {
-  const evidence =
-    lattice === undefined
-      ? result.verdict === 'invalid'
-        ? [result.evidence!]
-        : []
-      : lattice.levels.flatMap(({ result: own }) => (own?.verdict === 'invalid' ? [own.evidence!] : []))
+  const evidence = evidenceOfViolations({ result, ...(lattice && { lattice }) })
   const failing = parts.map(({ level, anomaly, why, whyParts }, i): PageFinding => {
     const found = evidence[i]!
     return {

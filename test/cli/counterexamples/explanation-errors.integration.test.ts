@@ -12,6 +12,7 @@ import { counterexampleNotes } from '../../../runner/counterexamples/index.js'
 import { withEnvironment } from '../../../runner/platform/index.js'
 import { renderTrace } from '../../../traces/index.js'
 import { PLAIN_RENDERING } from '../../../traces/render/index.js'
+import { takeExplanationFailures } from '../../explanation-failures.js'
 import { fileWith, quickly } from '../run.js'
 
 const source = (call: string) => `import { always, suite, vocabulary } from 'faultline'
@@ -64,6 +65,7 @@ test('sentences, notes and diagrams that fail are replaced by a warning', () => 
   const drawn = renderTrace(Object.defineProperty({ ...trace, why: [] }, 'nodes', { get: fail }), PLAIN_RENDERING)
   expect(drawn).toContain('VIOLATED: never true')
   expect(drawn).toMatch(WARNING)
+  expect(takeExplanationFailures()).toHaveLength(4)
 })
 
 test('a failed job for source lines or advice leaves the outcome as it was', async () => {
@@ -81,4 +83,5 @@ test('a failed job for source lines or advice leaves the outcome as it was', asy
     })
   })
   expect(warnings).toEqual([expect.stringMatching(WARNING), expect.stringMatching(WARNING)])
+  expect(takeExplanationFailures()).toHaveLength(3)
 })
