@@ -44,6 +44,19 @@ test('gives the listed operations and the quorums, and repeats no number of the 
   ])
 })
 
+test('counts the workloads of an open one, and names the configurations that have one', () => {
+  const any = (options: number) => ({ anyOf: Array.from({ length: options }, (_, value) => ({ ...put, value })) })
+  const configs = {
+    small: { clients: [[any(2), put], [any(3)]] },
+    huge: { clients: [Array.from({ length: 20 }, () => any(10))] },
+    listed: { clients: [[put]] },
+  }
+  const protocol = modelWith<{ clients: object[][] }>(configs, { workload: ({ clients }) => clients })
+  expect(scopeOf(protocol, 'small')).toEqual(['1 node, 2 clients that run any of 6 workloads of 3 operations; no faults'])
+  expect(scopeOf(protocol, 'small', 'huge')[0]).toContain('any of up to about 10^20 workloads;')
+  expect(scopeOf(protocol, 'small', 'listed')[0]).toContain('any of 6 workloads in small, and otherwise only listed operations')
+})
+
 test('tells settings from budgets, nodes and operations by their use, whatever their names', () => {
   const config = { a: 3, b: { c: 1, d: 1 }, e: [[put]], faults: 1, clients: ['x'], timeouts: 3 }
   const protocol = modelWith(

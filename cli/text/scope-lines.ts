@@ -1,9 +1,10 @@
 /** States how wide a pass is: its nodes, clients, faults and bounds, and the settings of its design. */
+import { listText } from '../../kernel/base/index.js'
 import { BUDGETS, type Budgets, catchModelError, modelKind } from '../../kernel/index.js'
-import { buildCluster, type Cluster, isBound } from '../../kernel/system/index.js'
+import { buildCluster, type Cluster, isBound, workloadCountOf } from '../../kernel/system/index.js'
 import { limitsText } from '../../runner/check/wording/index.js'
 import { configName, type Target } from '../../runner/loading/index.js'
-import { count } from '../../traces/render/index.js'
+import { count, workloadsText } from '../../traces/render/index.js'
 import { designSettings } from './settings.js'
 import { isSharedBy, settingsLines } from './settings-text.js'
 
@@ -58,17 +59,24 @@ function scopeSentence(known: readonly CoveredCluster[]): string {
   const limits = Object.fromEntries(BUDGETS.map((name) => [name, largest(({ budgets }) => budgets[name])])) as Budgets
   const hasFaults = BUDGETS.some((name) => !isBound(name) && limits[name] > 0)
   const events = [...(hasFaults ? [] : ['no faults']), limitsText(limits)].filter((text) => text !== '').join(', ')
-  const clusters = known.map(({ cluster }) => cluster)
-  const parties = [...nodes, ...(clients === 0 ? [] : [clientsText(clients, clusters)])].join(', ')
+  const parties = [...nodes, ...(clients === 0 ? [] : [clientsText(clients, known)])].join(', ')
   const caveat = narrower.size === known.length ? ', but no configuration combines all of these' : ''
   return `${narrower.size > 0 ? 'up to ' : ''}${parties}; ${events}${caveat}`
 }
 
-/** Says which workloads were covered. Example: `2 clients that run only 4 listed operations`. */
-function clientsText(clients: number, clusters: readonly Cluster[]): string {
-  const sizes = [...new Set(clusters.map((cluster) => cluster.clients.flat().length))]
-  const operations = sizes.length === 1 ? count(sizes[0]!, 'listed operation') : 'listed operations'
-  return `${count(clients, 'client')} that ${clients === 1 ? 'runs' : 'run'} only ${operations}`
+/** Says which workloads were covered. Examples: `2 clients that run only 4 listed operations`, `1 client that runs any of 8 workloads`. */
+function clientsText(clients: number, known: readonly CoveredCluster[]): string {
+  const subject = `${count(clients, 'client')} that ${clients === 1 ? 'runs' : 'run'}`
+  const sizes = [...new Set(known.map(({ cluster }) => cluster.clients.flat().length))]
+  const open = known.filter(({ cluster }) => cluster.isOpen)
+  if (open.length === 0)
+    return `${subject} only ${sizes.length === 1 ? count(sizes[0]!, 'listed operation') : 'listed operations'}`
+  const counts = [...new Set(open.map(({ cluster }) => workloadCountOf(cluster)))]
+  const workloads = `${subject} any of ${counts.length > 1 ? 'up to ' : ''}${workloadsText(Math.max(...counts))}`
+  if (open.length === known.length)
+    return sizes.length === 1 ? `${workloads} of ${count(sizes[0]!, 'operation')}` : workloads
+  const names = listText([...new Set(open.map(({ target }) => configName(target)))])
+  return `${workloads} in ${names}, and otherwise only listed operations`
 }
 
 /** Undefined if the sentence gives only the number of nodes. */
