@@ -46,3 +46,4 @@ export {
 } from './shrink/index.js'
 export type { Trace, TraceOrigin, TraceStep } from './trace.js'
 export { formatTrace, parseTraceOfAny, renderTrace, traceKind } from './trace-kind.js'
+export { scheduleOfTrace } from './schedule.js'

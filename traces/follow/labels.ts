@@ -3,6 +3,7 @@ import { isMessageEvent } from '../../kernel/base/events/index.js'
 import { describe, type Json, type Run, type ScheduledEvent, type System, systemKind } from '../../kernel/index.js'
 import { START, scheduleOfSteps } from '../../kernel/machine-adapter/internal.js'
 import { machineTraceOf } from '../machine/index.js'
+import { scheduleOfTrace } from '../schedule.js'
 import type { Trace } from '../trace.js'
 import { traceKind } from '../trace-kind.js'
 import { messageOutlineOf, similarMessageEvents } from './similar-messages.js'
@@ -47,19 +48,8 @@ export function labelsOf(run: Run): LabelledEvent[] {
 export const labelsOfTrace = (trace: Trace, follower: System): LabelledEvent[] =>
   traceKind(trace).storesSchedule ? labelsOfSchedule(trace) : labelsOfStates(trace, follower)
 
-/** The options of an open workload may differ in fields that only the trace's workload has, so its invocations get those. */
-function eventsOf({ steps, workload, clients }: Trace): ScheduledEvent[] {
-  const left = workload?.of.workloads === undefined ? [] : workload.operations.map((operations) => [...operations])
-  return steps.map(({ event }) => {
-    const declared = event.type === 'invoke' ? left[clients.indexOf(event.client)]?.shift() : undefined
-    if (declared === undefined) return event
-    const { at: _, ...operation } = declared as { readonly f: string; readonly at?: Json }
-    return { ...event, operation }
-  })
-}
-
 function labelsOfSchedule(trace: Trace): LabelledEvent[] {
-  const events = eventsOf(trace)
+  const events = scheduleOfTrace(trace)
   let inFlight = trace.initially?.sent ?? []
   return trace.steps.map(({ message, sent, lost }, i) => {
     const event = events[i]!

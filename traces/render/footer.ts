@@ -44,7 +44,9 @@ export function briefOrigin(trace: Trace, limit: WidthLimit): Phrase[] {
   const isShortest = minimality === 'shortest' && (searched?.among ?? 'all') === 'all'
   // The length already says by how much a run was shrunk.
   const isSilent = verdict !== undefined || (!isShortest && origin.steps > steps.length)
-  const grade = isShortest ? 'the shortest' : minimality === 'unshrunk' ? 'not shrunk' : 'shrunk'
+  // Other options of an open workload may allow a shorter run.
+  const shortest = trace.workload?.of.workloads === undefined ? 'the shortest' : 'the shortest for its operations'
+  const grade = isShortest ? shortest : minimality === 'unshrunk' ? 'not shrunk' : 'shrunk'
   return [
     phrase(fields.length === 0 ? name : `${name}, reduced to ${fields.join(', ')}`),
     phrase(`${lengthWords(trace)}${isSilent ? '' : `, ${grade}`}`),

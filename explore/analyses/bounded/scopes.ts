@@ -14,7 +14,7 @@ import {
   type SystemOptions,
 } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
-import type { Trace } from '../../../traces/index.js'
+import { scheduleOfTrace, type Trace } from '../../../traces/index.js'
 import { shrunkTrace } from '../../counterexamples/counterexample.js'
 import { exhaustVerdictOf } from '../../exhaustive/explicit/conclude.js'
 import type { SearchReport } from '../../exhaustive/explicit/search-report.js'
@@ -185,7 +185,7 @@ class ScopeProver {
     const judge = this.#judge
     const replayed = replayEnabled(
       judge.system,
-      found.steps.map(({ event }) => event),
+      scheduleOfTrace(found),
     )
     const run = confirmViolation(replayed, property, judge)
     const options = { ...this.options, seed: null, run: null }

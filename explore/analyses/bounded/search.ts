@@ -14,7 +14,7 @@ import {
 import { ReductionError } from '../../../kernel/system/index.js'
 import type { AnyProperty, Suite } from '../../../properties/index.js'
 import { expectationIn, expectedReason } from '../../../properties/internal.js'
-import { replayTrace, systemOf, type Trace } from '../../../traces/index.js'
+import { replayTrace, scheduleOfTrace, systemOf, type Trace } from '../../../traces/index.js'
 import { shrunkTrace } from '../../counterexamples/counterexample.js'
 import { AutomaticSearch } from '../../exhaustive/automatic.js'
 import { reductionsFor } from '../../exhaustive/declared.js'
@@ -205,7 +205,7 @@ class Searcher {
         if (isViolated && trace!.lasso === undefined && search.isSymbolicRun(name)) {
           const { run, stuckAt } = replayExactly(
             this.#judge.system,
-            trace!.steps.map(({ event }) => event),
+            scheduleOfTrace(trace!),
           )
           // The run out of a stall may exceed the bound on timeouts. Its trace says so, and is already shrunk.
           if (stuckAt === undefined) unshrunk = run

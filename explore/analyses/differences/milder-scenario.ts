@@ -1,6 +1,6 @@
 /** Finds the ways in which a scenario demands less of a design than another one. */
 import { BUDGETS } from '../../../kernel/base/events/index.js'
-import type { Cluster } from '../../../kernel/system/index.js'
+import { type Cluster, workloadCountOf } from '../../../kernel/system/index.js'
 
 /** Returns a phrase for each, such as `a lower budget of crash`. What only `own` has, such as an added role, does not count. */
 export function listRelaxations(own: Cluster, original: Cluster): string[] {
@@ -10,6 +10,7 @@ export function listRelaxations(own: Cluster, original: Cluster): string[] {
     lowered.length > 0 && `a lower budget of ${lowered.join(', ')}`,
     ...ofRoles(own, original),
     own.clients.flat().length < original.clients.flat().length && 'fewer operations',
+    workloadCountOf(own) < workloadCountOf(original) && 'fewer workloads',
     own.clients.length < original.clients.length && 'fewer clients',
     own.fifo && !original.fifo && 'FIFO links',
     !own.repeats && original.repeats && 'no repeated delivery',

@@ -91,7 +91,7 @@ export function compareOutcomes(
   const isKnown = amongProperty('the run ends as the original can', known, read, explainNew)
   const { outcomes, isComplete, trace } = searchOutcomes(mutant, options, limits, read, isKnown)
   if (trace !== undefined) {
-    const system = new System(mutant, options)
+    const system = new System(mutant, { ...options, ...(trace.workload && { workload: trace.workload.operations }) })
     const differences = differencesFromNearest(read(viewOf(system, replayTrace(trace, system).last)), known)
     const keys = new Set(known.map(keyOf))
     const novel = outcomes.filter((each) => !keys.has(keyOf(each))).slice(0, Math.ceil(PAIRS_MAX / (known.length + 1)))

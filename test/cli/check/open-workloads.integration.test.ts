@@ -118,3 +118,33 @@ test('a simulation refuses anyOf', async () => {
   expect(code).not.toBe(0)
   expect((stdout + stderr).replaceAll(/\s+/g, ' ')).toContain('expected a workload of listed operations, got anyOf')
 })
+
+const VARIANTS = `
+import { history, suite, vocabularyOf } from 'faultline'
+import { linearizable, register } from 'faultline/checkers'
+import { checks } from './open-register.js'
+const { next, complete, variant } = vocabularyOf(checks.protocol)
+const base = suite(checks.protocol, [history('linearizable', linearizable(register()), { refuted: { local: 'backups lag' } })])
+const writing = (name, isKept) =>
+  variant(checks.protocol, name, {
+    primary: { receive: { write: (state, { id, value }) => next(isKept(value) ? state.set('value', value) : state, complete(id)) } },
+  })
+export const same = suite(writing('same', () => true), base.properties)
+export const worse = suite(writing('worse', (value) => value !== 3), base.properties)
+`
+
+test.each([
+  ['same', 0, 'expected (inherited from open-register)'],
+  ['worse', 1, 'a new anomaly, not inherited from open-register'],
+])('the variant %s is compared with its base in the workload of each violation', async (name, exitCode, says) => {
+  const cwd = projectWith(MODEL)
+  writeFileSync(join(cwd, 'variants.ts'), VARIANTS)
+  const { code, stdout, stderr } = await quickly(`check variants.ts/${name} --config local --expected ${SMALL}`, { cwd })
+  expect(code, stdout + stderr).toBe(exitCode)
+  expect(stdout).toContain(says)
+})
+
+test('mutate compares the outcomes of a surviving mutant', { tags: ['long'] }, async () => {
+  const { stdout, stderr } = await quickly(`mutate ${MODEL} --config forwarding --workers 1`, { cwd: projectWith(MODEL) })
+  expect(stdout, stderr).toMatch(/\d+ mutants/)
+})
