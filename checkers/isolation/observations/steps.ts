@@ -24,15 +24,21 @@ export function readAt({ transactionOf, readAccess }: Observations, node: number
 
 /**
  * Visits the nodes that a read has read from: the writer of a register's version, or the writer of every element of a
- * list. The writer of the version comes first. O(writers).
+ * list, from the last element to the first. O(writers visited).
+ * @param isTooEarly ends the walk through a list, for a caller to whom this writer and all before it do not matter
  */
-export function forEachWriterRead(seen: Observations, read: number, visit: (writer: number) => void): void {
-  const { readKey, readWriter, readChainEnd, chainStart, chain } = seen
+export function forEachWriterRead(
+  { readKey, readWriter, readChainEnd, chainStart, chain }: Observations,
+  read: number,
+  visit: (writer: number) => void,
+  isTooEarly?: (writer: number) => boolean,
+): void {
   const last = readWriter[read]!
   if (last < 0) return
   visit(last)
   const first = chainStart[readKey[read]!]!
-  for (let at = readChainEnd[read]! - 1; at >= first; at -= 1) if (chain[at] !== last) visit(chain[at]!)
+  for (let at = readChainEnd[read]! - 1; at >= first && !isTooEarly?.(chain[at]!); at -= 1)
+    if (chain[at] !== last) visit(chain[at]!)
 }
 
 /** Returns the field that marks an edge of this read as a predicate dependency, if it is one. */

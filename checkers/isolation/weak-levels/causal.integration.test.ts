@@ -59,16 +59,16 @@ test.each(['flow', 'clocks', 'flow without sessions'])(
       const none = precedenceFrom(observations.count, new Int32Array(), new Int32Array(), 0)
       const forced = new ForcedEdges(observations)
       const causal = new Causal(context)
-      const { start, before } = context.visible
+      const { start, before } = context.base
       const seenBy = (node: number) => before.subarray(start[node], start[node + 1])
-      let sequence = topologicalOrder(context.estimatedOrder, context.visible, none)!
+      let sequence = topologicalOrder(context.estimatedOrder, context.base, none)!
       const sees = closure(sequence, seenBy)
       const all = [...missedWrites(observations, sees)]
       for (let length = -1; length < forced.length; ) {
         length = forced.length
         forced.filterBy(sequence.rank)
         causal.force(forced, sequence)
-        sequence = topologicalOrder(context.estimatedOrder, context.visible, edges(forced, observations.count))!
+        sequence = topologicalOrder(context.estimatedOrder, context.base, edges(forced, observations.count))!
         // The history is causal, so the forced edges must be acyclic.
         expect(sequence).toBeDefined()
         expect(forced.impossible).toBeUndefined()

@@ -6,13 +6,14 @@
 import { INITIAL, NONE } from '../observations/index.js'
 import type { InferenceContext } from './context.js'
 import type { ForcedEdges } from './forced.js'
+import type { Precedence } from './precedence.js'
 import type { Suspects } from './suspects.js'
 import type { TopologicalOrder } from './topological-order.js'
 
 /** Maximum number of clock entries in memory; sessions are processed in batches that fit. */
 const ENTRIES_MAX = 2 ** 24
 
-export function clocksCost({ observations, visible }: InferenceContext, suspects: Suspects): number {
+export function clocksCost({ observations }: InferenceContext, visible: Precedence, suspects: Suspects): number {
   const { sessions, writeKey, count } = observations
   return sessions * (visible.before.length + count + writeKey.length + suspects.length)
 }
@@ -20,6 +21,7 @@ export function clocksCost({ observations, visible }: InferenceContext, suspects
 /** Adds the edges that the suspect reads force. Requires session order. */
 export function forceByClocks(
   context: InferenceContext,
+  visible: Precedence,
   forced: ForcedEdges,
   sequence: TopologicalOrder,
   suspects: Suspects,
@@ -29,7 +31,7 @@ export function forceByClocks(
   const firstOf = new Int32Array(count).fill(NONE)
   for (let suspect = suspects.length - 1; suspect >= 0; suspect -= 1) firstOf[suspects.reader[suspect]!] = suspect
   for (let first = 0; first < sessions; first += batchSize) {
-    const clocks = new Clocks(context, sequence, first, Math.min(batchSize, sessions - first))
+    const clocks = new Clocks(context, visible, sequence, first, Math.min(batchSize, sessions - first))
     new SessionSweep(context, forced, sequence.rank, suspects, clocks).all(firstOf)
   }
 }
@@ -39,7 +41,8 @@ class Clocks {
   readonly seen: Int32Array
 
   constructor(
-    { observations, visible, positions, watch }: InferenceContext,
+    { observations, positions, watch }: InferenceContext,
+    visible: Precedence,
     { nodes }: TopologicalOrder,
     readonly first: number,
     readonly width: number,

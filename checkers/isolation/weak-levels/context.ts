@@ -58,18 +58,11 @@ export class InferenceContext {
     return this.#once('estimatedOrder', () => estimateExecutionOrder(this.observations))
   }
 
-  /** Direct visibility: wr edges, and session order if enforced. */
-  get visible(): Precedence {
-    return this.#once('visible', () => {
-      return precedenceOf(this.observations, { sessions: this.bySession, reads: true, lists: false })
-    })
-  }
-
-  /** The observed order: list order, and enough edges of `visible` to imply all of them. */
+  /** The observed order: wr edges, list order, and session order if enforced. */
   get base(): Precedence {
-    const { observations, bySession: sessions } = this
-    if (observations.chain.length === 0) return this.visible
-    return this.#once('base', () => precedenceOf(observations, { sessions, reads: true, lists: true }))
+    return this.#once('base', () => {
+      return precedenceOf(this.observations, { sessions: this.bySession, reads: true, lists: true })
+    })
   }
 
   /** `base` without wr edges, for read uncommitted. */

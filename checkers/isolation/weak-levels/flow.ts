@@ -6,12 +6,14 @@
 
 import type { InferenceContext } from './context.js'
 import type { ForcedEdges } from './forced.js'
+import type { Precedence } from './precedence.js'
 import { type Batch, type FlowSources, WORDS } from './sources.js'
 import type { Suspects } from './suspects.js'
 import type { TopologicalOrder } from './topological-order.js'
 
 export function flowCost(
-  { observations, visible }: InferenceContext,
+  { observations }: InferenceContext,
+  visible: Precedence,
   suspects: Suspects,
   { batches }: FlowSources,
 ): number {
@@ -37,6 +39,7 @@ export class VisibilityFlow {
 
   constructor(
     private readonly context: InferenceContext,
+    private readonly visible: Precedence,
     private readonly forced: ForcedEdges,
     private readonly sequence: TopologicalOrder,
     private readonly suspects: Suspects,
@@ -95,7 +98,7 @@ export class VisibilityFlow {
   /** Sets a node's bitset to the union of its direct predecessors' bitsets. */
   #mergePredecessors(at: number, first: number): void {
     const { nodes, rank } = this.sequence
-    const { start, before } = this.context.visible
+    const { start, before } = this.visible
     const rows = this.#rows
     const isKnown = this.#isKnown
     const row = (at - first) * WORDS

@@ -34,6 +34,20 @@ export class ForcedEdges {
     this.#rank = rank
   }
 
+  /** The position of a node in the order that filters the edges. Without an order, all nodes have the same one. */
+  rankOf(node: number): number {
+    return this.#rank === undefined ? 0 : this.#rank[node]!
+  }
+
+  /** The lowest rank among the versions that a node read. A writer below it already precedes them all, so it forces no edge. */
+  earliestVersionRead(reader: number): number {
+    const { readStart, readWriter } = this.observations
+    let earliest = Number.POSITIVE_INFINITY
+    for (let read = readStart[reader]!; read < readStart[reader + 1]!; read += 1)
+      earliest = Math.min(earliest, readWriter[read]! < 0 ? 0 : this.rankOf(readWriter[read]!))
+    return earliest
+  }
+
   offer(from: number, to: number, reader: number, key: number): void {
     // An optional transaction may have aborted, so it forces nothing.
     if (from === to || this.observations.isOptional[from] === 1) return

@@ -1,6 +1,6 @@
 /** Predecessor lists of the observed edges: session order, reads-from and list order. */
 import { groupItems } from '../../../kernel/base/integers/index.js'
-import { forEachWriterRead, type Observations } from '../observations/index.js'
+import { forEachWriterRead, NONE, type Observations } from '../observations/index.js'
 
 /** CSR predecessor lists: a node's predecessors are in `before` at [start[node], start[node + 1]). */
 export interface Precedence {
@@ -12,6 +12,11 @@ interface EdgeKinds {
   readonly sessions: boolean
   readonly reads: boolean
   readonly lists: boolean
+  /**
+   * Adds wr edges from the writers of a list's earlier elements, back to the first for which this is true. Default: only
+   * the writer of the last element has one, which is enough for an order that also follows the lists.
+   */
+  readonly isTooEarly?: (writer: number, reader: number) => boolean
 }
 
 export function precedenceOf(observations: Observations, kinds: EdgeKinds): Precedence {
@@ -29,21 +34,20 @@ export function precedenceFrom(count: number, from: Int32Array, to: Int32Array, 
 }
 
 function forEachEdge(observations: Observations, kinds: EdgeKinds, visit: (from: number, to: number) => void): void {
-  const { sessions, reads, lists } = kinds
-  const { count, sessionBefore, readStart, readWriter } = observations
-  for (let node = 0; node < count; node += 1) {
+  const { sessions, reads, lists, isTooEarly = () => true } = kinds
+  const { count, sessionBefore, readStart } = observations
+  let [node, last] = [0, NONE]
+  const endsWalk = (writer: number): boolean => isTooEarly(writer, node)
+  const visitWriter = (writer: number): void => {
+    if (writer !== last) visit(writer, node)
+    last = writer
+  }
+  for (; node < count; node += 1) {
     if (sessions && sessionBefore[node]! >= 0) visit(sessionBefore[node]!, node)
     if (!reads) continue
-    let last = -1
-    const visitWriter = (writer: number): void => {
-      if (writer >= 0 && writer !== last) visit(writer, node)
-      last = writer
-    }
-    for (let read = readStart[node]!; read < readStart[node + 1]!; read += 1) {
-      // With the order of the lists, the edges from the writers of earlier elements follow by transitivity.
-      if (lists) visitWriter(readWriter[read]!)
-      else forEachWriterRead(observations, read, visitWriter)
-    }
+    last = NONE
+    for (let read = readStart[node]!; read < readStart[node + 1]!; read += 1)
+      forEachWriterRead(observations, read, visitWriter, endsWalk)
   }
   if (!lists) return
   const { chainStart, chain, unseenStart, unseen, isContradicted } = observations

@@ -21,6 +21,8 @@ function forceByReads({ observations, writes, watch }: InferenceContext, forced:
   const read = new Int32Array(keys.length)
   let node = 0
   let readKeys = 0
+  let earliest = 0
+  const isTooEarly = (writer: number): boolean => forced.rankOf(writer) < earliest
   const requireAllWrites = (writer: number): void => {
     if (writerSeen[writer] === node) return
     writerSeen[writer] = node
@@ -57,7 +59,8 @@ function forceByReads({ observations, writes, watch }: InferenceContext, forced:
         forced.offer(readFrom[key]!, writer, node, key)
       }
     }
-    for (let at = from; at < to; at += 1) forEachWriterRead(observations, at, requireAllWrites)
+    earliest = forced.earliestVersionRead(node)
+    for (let at = from; at < to; at += 1) forEachWriterRead(observations, at, requireAllWrites, isTooEarly)
   }
 }
 

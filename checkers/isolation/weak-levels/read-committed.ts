@@ -22,7 +22,8 @@ export function forceReadCommitted({ observations, writes, watch }: InferenceCon
     const other = nearest[key] === writer ? second[key]! : nearest[key]!
     if (other !== NO_WRITER) forced.offer(writer, other, reader, key)
   }
-  let [node, read, laterKeys] = [0, 0, 0]
+  let [node, read, laterKeys, earliest] = [0, 0, 0, 0]
+  const isTooEarly = (writer: number): boolean => forced.rankOf(writer) < earliest
   const noteFirstRead = (writer: number): void => {
     if (firstOf[writer]! < readStart[node]!) firstOf[writer] = read
   }
@@ -42,13 +43,14 @@ export function forceReadCommitted({ observations, writes, watch }: InferenceCon
     watch.step()
     const [from, to] = [readStart[node]!, readStart[node + 1]!]
     if (to - from < 2) continue
+    earliest = forced.earliestVersionRead(node)
     // No read follows the last one, so its writers constrain nothing.
-    for (read = from; read < to - 1; read += 1) forEachWriterRead(observations, read, noteFirstRead)
+    for (read = from; read < to - 1; read += 1) forEachWriterRead(observations, read, noteFirstRead, isTooEarly)
     laterKeys = 0
     for (read = to - 1; read >= from; read -= 1) {
       const writer = readWriter[read]!
       if (writer === AMBIGUOUS_WRITER) continue
-      if (laterKeys > 0) forEachWriterRead(observations, read, relateToLaterReads)
+      if (laterKeys > 0) forEachWriterRead(observations, read, relateToLaterReads, isTooEarly)
       const key = readKey[read]!
       if (stamp[key] !== node) {
         stamp[key] = node

@@ -8,7 +8,7 @@ import { compareWithReference } from '../reference/compare.js'
 import { randomHistories } from '../reference/random-transactions.js'
 import type { CausalAlgorithm } from './context.js'
 import { decideWeakLevels, weakLevels } from './index.js'
-import { laggingHistory } from './testing/lagging.js'
+import { asLists, laggingHistory } from './testing/lagging.js'
 import { holdsNaively } from './testing/naive.js'
 
 const HISTORIES = Number(process.env.FAULTLINE_ISOLATION_RUNS ?? 60)
@@ -40,7 +40,7 @@ test.each(['flow', 'clocks'] as const)(
   },
 )
 
-test('histories of a few dozen transactions agree with the naive implementation', () => {
+test.each(['registers', 'lists'])('a few dozen transactions on %s agree with the naive implementation', (data) => {
   const verdicts = { valid: 0, invalid: 0 }
   for (let i = 0; i < 4 * HISTORIES; i += 1) {
     const shape = {
@@ -50,7 +50,8 @@ test('histories of a few dozen transactions agree with the naive implementation'
       lag: [0, 2, 5, 10, 20, 40][i % 6]!,
       stale: [0, 1, 2, 1, 4, 1, 0][i % 7]!,
     }
-    const observations = observe(laggingHistory(`dozens ${i}`, shape))
+    const history = laggingHistory(`dozens ${i}`, shape)
+    const observations = observe(data === 'lists' ? asLists(history) : history)
     for (const level of ['read-committed', 'read-atomic', 'causal'] as const) {
       for (const definition of ['adya', 'biswas-enea'] as const) {
         const rule = ruleOf(level, definition)

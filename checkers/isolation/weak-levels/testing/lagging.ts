@@ -1,4 +1,5 @@
 /** Generates histories of a lagging causal store, with optional stale reads. */
+import type { Value } from '../../../history/index.js'
 import type { Access, RecordedTransactions, Transaction } from '../../../history/transactions.js'
 import { ReferenceRandom } from '../../reference/drafts.js'
 
@@ -54,4 +55,19 @@ export function laggingHistory(seed: string, { transactions: size, sessions, key
     defaults: { definition: 'biswas-enea' },
   }
   return history
+}
+
+/** Turns writes into appends. A read returns its list up to the version that it had found, with any that it had skipped. */
+export function asLists(history: RecordedTransactions): RecordedTransactions {
+  const lists = new Map<Value, Value[]>()
+  const transactions = history.transactions.map((transaction) => ({
+    ...transaction,
+    accesses: transaction.accesses.map(({ type, key, value = null }): Access => {
+      const list = lists.get(key) ?? []
+      if (type === 'read') return { type, key, value: list.slice(0, list.indexOf(value) + 1) }
+      lists.set(key, [...list, value])
+      return { type: 'append', key, value }
+    }),
+  }))
+  return { ...history, transactions, type: 'list-append' }
 }
