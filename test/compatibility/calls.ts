@@ -18,7 +18,7 @@ export interface Snapshot {
   /**
    * Programs, including `model.ts` from `init` with a bug added, and what the release stored for them: `.faultline/`,
    * `traces/`, `histories/`, and `real-code-traces/` for those that need a server or another language.
-   * `copy/` is a project from `init --from`, with its stored witnesses.
+   * `copy/` is a project from `init --from`, with its stored witnesses. `script-traces/` has runs of scripts.
    */
   readonly files: Record<string, string>
   readonly types: TypeGraph

@@ -15,9 +15,17 @@ import {
 import { checkpointFiles, RESUMED, resumeCommand } from './checkpoints.js'
 import type { Declarations } from './types.js'
 
-const RELEASES = ['2f4cb7e', 'f06a05a', '87eb26f', '0846deb', '093e52b', '795cd54', '0a47937', '714009e'].map(
-  (release) => [release, readSnapshot(release)] as const,
-)
+const RELEASES = [
+  '2f4cb7e',
+  'f06a05a',
+  '87eb26f',
+  '0846deb',
+  '093e52b',
+  '795cd54',
+  '0a47937',
+  '714009e',
+  '36e48fb',
+].map((release) => [release, readSnapshot(release)] as const)
 
 /** Differences between the releases themselves, in values that only Faultline constructs. */
 const RELEASED_CHANGES =
