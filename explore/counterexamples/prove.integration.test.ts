@@ -6,7 +6,7 @@ import { replayTrace, systemOf, type Trace } from '../../traces/index.js'
 import { Judge } from '../judging/judge.js'
 import { Sampler } from '../random/sample/sampler.js'
 import { buildCounterexample } from './counterexample.js'
-import { searchShortest } from './prove.js'
+import { searchAll, searchShortest } from './prove.js'
 
 const DEPTH = 120
 
@@ -81,6 +81,23 @@ describe.each(bugs)('%s/%s', (protocol, variant, states) => {
     expect(proof).toMatchObject({ isShortest: true, among: 'all' })
     expect(new Judge(proof.run!.system).failsAt(proof.run!, property)).toBe(first.steps.length)
   })
+})
+
+it('never takes a longer run for the shortest, wherever the state limit ends the search', () => {
+  const { bug, property, sampler } = caught('two-phase-commit', 'impatient-participant')
+  const proofOf = (length: number, states: number) =>
+    searchAll({ system: sampler.judge.system, length }, property, { states })
+  const shortest = bug.shortest!
+  const { states: needed, isShortest } = proofOf(shortest, 20_000)
+  expect(isShortest).toBe(true)
+  // A claim that is one level early shows only at a limit inside the last levels, so the limits grow slowly.
+  const limits: number[] = []
+  for (let states = 1; states < needed; states = Math.ceil(states * 1.25)) limits.push(states)
+  for (const length of [shortest + 1, shortest + 2])
+    expect(
+      limits.filter((states) => proofOf(length, states).isShortest),
+      `${length} steps`,
+    ).toEqual([])
 })
 
 it('falls back to runs with no more faults and timeouts, and the trace records that scope', () => {

@@ -2,6 +2,7 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { ModelError } from '../../../kernel/index.js'
 import { tries } from '../../../test/thorough.js'
+import type { Gap } from './facts.js'
 import { errorFact, Ledger, type LedgerFact, runPhases } from './index.js'
 
 const property = fc.constantFrom('p', 'q')
@@ -35,10 +36,12 @@ const finding = fc.oneof(
 const facts = fc.array(fc.oneof({ arbitrary: work, weight: 4 }, { arbitrary: finding, weight: 1 }), {
   maxLength: 10,
 }) as fc.Arbitrary<LedgerFact[]>
-const kind = fc.constantFrom('always' as const, 'finally' as const, 'eventually' as const)
+const KINDS = ['always', 'finally', 'eventually'] as const
+type Kind = (typeof KINDS)[number]
+const kind = fc.constantFrom(...KINDS)
 const RUNS = { numRuns: tries(1_000, 50_000), seed: 1 }
 
-const verdictAfter = (given: readonly LedgerFact[], kind: 'always' | 'finally' | 'eventually') =>
+const verdictAfter = (given: readonly LedgerFact[], kind: Kind) =>
   new Ledger().add(...given).verdict({ name: 'p', kind }, 'holds')
 
 test('a verdict depends on neither the order nor the repetition of the facts', () => {
@@ -56,34 +59,65 @@ test('a verdict depends on neither the order nor the repetition of the facts', (
   )
 })
 
-test('a property is violated exactly if it has a witness, and passes only if work tested it and nothing speaks against it', () => {
-  const seen = new Set<string>()
+/** A property is violated exactly if it has a witness, and passes only if work tested it and nothing speaks against it. */
+function isJustified(verdict: string, given: readonly LedgerFact[], kind: Kind): boolean {
+  const own = given.filter((each) => (each.property ?? 'p') === 'p')
+  const has = (type: LedgerFact['type']) => own.some((each) => each.type === type)
+  if ((verdict === 'invalid') !== has('witness')) return false
+  if (verdict !== 'valid') return true
+  if (has('undecided') || has('unexercised') || has('stop') || has('error')) return false
+  const testedBy = (type: 'searched' | 'sampled') => own.some((each) => each.type === type && each.gap === undefined)
+  const searches = own.filter((each) => each.type === 'searched')
+  const isSearchComplete = searches.some(({ end }) => end === 'complete')
+  // Only a complete search for cycles refutes a stall.
+  if (has('stall') && !(kind === 'eventually' && isSearchComplete)) return false
+  if (kind !== 'eventually') return testedBy('sampled')
+  // Liveness is left to the runs only while a search has begun, and none is complete.
+  return testedBy('searched') || (searches.length > 0 && !isSearchComplete && testedBy('sampled'))
+}
+
+/** Every combination of at most one fact of each type, apart from witnesses and errors. The ledger keeps no more than that. */
+function combinationsOfFacts(): readonly (readonly LedgerFact[])[] {
+  const property = 'p'
+  const gapOf = (cause: Gap['cause']): Gap => ({ cause, reason: 'a' })
+  const gaps = [undefined, gapOf('vacuous'), gapOf('limit'), gapOf('undecided')]
+  const factsByType: readonly (readonly LedgerFact[])[] = [
+    gaps.map((gap) => ({ type: 'sampled', property, runs: 1, gap })),
+    (['complete', 'states', 'stop'] as const).flatMap((end) =>
+      gaps.map((gap) => ({ type: 'searched', property, limit: 1, end, gap }) as LedgerFact),
+    ),
+    [{ type: 'stall', property, source: 'run', origin: {}, gap: gapOf('no-progress') }],
+    [{ type: 'undecided', property, gap: gapOf('undecided') }],
+    [{ type: 'unexercised', property, gap: gapOf('vacuous') }],
+    (['limit', 'bail', 'assertion'] as const).map((by) => ({ type: 'stop', by, reason: 'a' })),
+  ]
+  return factsByType.reduce<readonly (readonly LedgerFact[])[]>(
+    (combinations, choices) => combinations.flatMap((some) => [some, ...choices.map((fact) => [...some, fact])]),
+    [[]],
+  )
+}
+
+const WITNESS: LedgerFact = { type: 'witness', property: 'p', source: 'run', verdict: 'invalid', origin: { run: 0 } }
+
+test.each<[string, LedgerFact[], string[]]>([
+  ['alone', [], ['unknown', 'valid']],
+  ['with an error', [errorFact(new ModelError('a handler', 'a'))], ['unknown']],
+  ['with a witness', [WITNESS], ['invalid']],
+])('every combination of facts justifies its verdict: %s', (_, added, verdicts) => {
+  const rows = combinationsOfFacts().flatMap((combination) => {
+    const given = [...combination, ...added]
+    return KINDS.map((kind) => ({ given, kind, verdict: verdictAfter(given, kind).verdict }))
+  })
+  expect(rows).toHaveLength(6_240)
+  expect(rows.find(({ verdict, given, kind }) => !isJustified(verdict, given, kind))).toBeUndefined()
+  expect([...new Set(rows.map(({ verdict }) => verdict))].sort()).toEqual(verdicts)
+})
+
+test('several facts of one type, and facts about another property, justify the verdict too', () => {
   fc.assert(
-    fc.property(facts, kind, (given, kind) => {
-      const own = given.filter((each) => (each.property ?? 'p') === 'p')
-      const has = (type: string) => own.some((each) => each.type === type)
-      const { verdict } = verdictAfter(given, kind)
-      seen.add(verdict)
-      expect(verdict === 'invalid').toBe(has('witness'))
-      if (verdict !== 'valid') return
-      expect(['undecided', 'unexercised', 'stop', 'error'].filter(has)).toEqual([])
-      const testedBy = (type: 'searched' | 'sampled') =>
-        own.some((each) => each.type === type && each.gap === undefined)
-      const searches = own.filter((each) => each.type === 'searched')
-      // Liveness is left to the runs only while a search has begun, and none is complete.
-      const isLeftToRuns = searches.length > 0 && searches.every(({ end }) => end !== 'complete')
-      expect(
-        kind === 'eventually' ? testedBy('searched') || (isLeftToRuns && testedBy('sampled')) : testedBy('sampled'),
-      ).toBe(true)
-      // Only a complete search for cycles refutes a stall.
-      if (has('stall'))
-        expect(kind === 'eventually' && own.some((each) => each.type === 'searched' && each.end === 'complete')).toBe(
-          true,
-        )
-    }),
+    fc.property(facts, kind, (given, kind) => isJustified(verdictAfter(given, kind).verdict, given, kind)),
     RUNS,
   )
-  expect([...seen].sort()).toEqual(['invalid', 'unknown', 'valid'])
 })
 
 test('a complete search in which a property is vacuous withdraws the pass of the runs', () => {

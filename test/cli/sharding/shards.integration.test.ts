@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import type { CheckOutput, ShardOutput } from '../../../api/index.js'
 import { oneIn, splitCases } from '../../long-cases.js'
-import { filesIn, LONG, quickly, run } from '../run.js'
+import { filesIn, folder, LONG, quickly, run } from '../run.js'
 import { observe, projectWith, runShards } from '../sharded.js'
 
 const MODELS = ['coins.ts', 'counters.ts', 'ping.ts', 'beacon.ts', 'basket.ts', 'late-errors.ts', 'lock.ts']
@@ -103,6 +103,29 @@ test('a violation that only a shard found is reported, although the unsharded ch
   expect(merged.stderr).toContain("only a shard found that coins long violates 'no rare sequence'")
   const [trace] = Object.keys(filesIn(cwd)).filter((file) => file.startsWith('.faultline'))
   expect((await quickly(['replay', trace!], { cwd })).code).toBe(1)
+})
+
+test('a violation that one shard alone found is reported, whichever shard that is', async () => {
+  const withSavedFailure = projectWith('coins.ts')
+  await quickly('check coins.ts/failing --config long --runs 500 --states 0', { cwd: withSavedFailure })
+  // Every shard gets some of these runs, and they are too short to violate a property.
+  const command = 'check coins.ts/failing --config long --runs 1500 --depth 3 --states 0 --guided 0'
+  const failing = await runShards(command, 3, withSavedFailure)
+  const passing = await runShards(command, 3, projectWith('coins.ts'))
+  expect([failing, passing].map(({ shards }) => shards.map(({ code }) => code))).toEqual([
+    [1, 1, 1],
+    [0, 0, 0],
+  ])
+  const verdictOf = async (results: string) =>
+    (JSON.parse((await quickly(`merge ${results} --json`, { cwd: projectWith('coins.ts') })).stdout) as CheckOutput)
+      .verdict
+  expect(await verdictOf(passing.results)).toBe('valid')
+  for (const file of ['1.json', '2.json', '3.json']) {
+    const results = folder()
+    cpSync(passing.results, results, { recursive: true })
+    cpSync(join(failing.results, file), join(results, file))
+    expect(await verdictOf(results), file).toBe('invalid')
+  }
 })
 
 test('the library gives the unsharded result from shards in any order, on worker threads', {

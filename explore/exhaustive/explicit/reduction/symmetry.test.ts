@@ -104,6 +104,22 @@ test('an observer that remembers the first node only is not symmetric', () => {
   expect(errorOf(watched, { checkReductions: true }).place).toBe('toy: observers.firstNode')
 })
 
+test.each([1, 2, 3])('an observer that singles out a node only after step %i is not symmetric', (steps) => {
+  const watchedFor = (isSingledOut: (node: string) => boolean) => {
+    // It counts the first steps, and then records whether the next one is at such a node.
+    const observe = (count: number, { node }: { node: string }) =>
+      count < steps ? count + 1 : count === steps ? (isSingledOut(node) ? 100 : 200) : count
+    const observers = { late: { init: () => 0, observe } }
+    return { ...broadcasting(), definition: { ...broadcasting().definition, observers } }
+  }
+  const options = { checkReductions: true }
+  const holds = [property(() => true)]
+  const asymmetric = watchedFor((node) => node === 'node3')
+  const symmetric = watchedFor(() => true)
+  expect(errorOf(asymmetric, options, holds).place).toBe('toy: observers.late')
+  expect(search(symmetric, options, holds).run().reductions.checked).toMatchObject({ permutations: 6 })
+})
+
 test('the reduced search rejects an asymmetric property', () => {
   const ofFirst = property(({ nodes }) => nodes.node[0]!.seen.isEmpty())
   const error = errorOf(broadcasting(), exchanging, [ofFirst])
