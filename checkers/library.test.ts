@@ -123,9 +123,9 @@ describe('initial values', () => {
   })
 
   test('are not suggested for a violation that remains', () => {
-    expect(checkHistory([...history, ...lostUpdate], 'serializable')).toMatchObject({
-      notes: ['0 was read, before any write, but the check also fails with { initial: 0 }'],
-    })
+    const result = checkHistory([...history, ...lostUpdate], 'serializable')
+    expect(result.verdict).toBe('invalid')
+    expect(result).not.toHaveProperty('notes')
     expect(checkHistory([...serial(), ...lostUpdate], 'serializable')).not.toHaveProperty('notes')
   })
 })

@@ -13,7 +13,6 @@ import {
 } from '../tally/index.js'
 import type { HistoryChecker } from '../verdict.js'
 import {
-  CONVERGENCE_OPERATIONS,
   collectFinalValues,
   exampleText,
   type FinalValues,
@@ -36,7 +35,6 @@ export const convergenceChecker =
   ({ initial = null }: ConvergenceOptions = {}): HistoryChecker<TallyEvidence> =>
     tallyChecker({
       name,
-      operations: CONVERGENCE_OPERATIONS,
       isKeyed: true,
       phrases: { ...phrases, ...phantomPhrases, duplicated: duplicatedAtReplicas },
       prepare: (all, history) => {

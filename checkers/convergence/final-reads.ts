@@ -18,7 +18,6 @@ const [SET_UPDATES, REGISTER_UPDATES, READS] = [
   ['write', 'put'],
   ['read', 'get', 'final-read'],
 ]
-export const CONVERGENCE_OPERATIONS: readonly string[] = [...SET_UPDATES!, ...REGISTER_UPDATES!, ...READS!]
 
 /** `values` means that the history has no updates from which to infer the type. */
 export type ObjectKind = 'set' | 'register' | 'values'

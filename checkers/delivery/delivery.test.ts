@@ -249,7 +249,7 @@ test.each<[Name, OperationSketch[], string]>([
   ['queue', [{ f: 'peek' }], 'event 0: expected enqueue, dequeue or drain, got peek'],
   ['queue', [{ f: 'drain', result: 3 }], 'event 1: expected a list as the result of drain'],
   ['counter', [add('one')], 'event 0: expected a number, got "one"'],
-  ['counter', [read(null)], 'event 1: expected a number, got nil'],
+  ['counter', [read('one')], 'event 1: expected a number, got "one"'],
   ['bank', [read([1, 2])], 'event 1: expected the balances by account, got [1, 2]'],
   ['bank', [read({ a: 0.5 })], 'event 1: expected a whole number as the balance of account a, or nil, got 0.5'],
   ['unique-ids', [read(1)], 'event 0: expected generate, got read'],

@@ -42,8 +42,6 @@ import { findMissedMessages, hasOnlyUnansweredReplays, pollsAfterSeeks } from '.
 import { sortByCompletion } from './messages.js'
 import { type ObservedMessage, Partitions, partitionKey, type TopicPartition } from './partitions.js'
 
-const OPERATIONS = ['send', 'poll', 'txn', 'assign', 'subscribe', 'crash', 'debug-topic-partitions']
-
 const locationText = ({ value, detail }: Example) =>
   `${showValue(value!)} of partition ${detail!.key}${detail!.offset === undefined ? '' : ` at offset ${detail!.offset}`}`
 
@@ -102,7 +100,6 @@ const phrases: FindingPhrases = {
 export const kafkaChecker = () =>
   tallyChecker({
     name: 'kafka',
-    operations: OPERATIONS,
     isKeyed: false,
     phrases,
     prepare: (_, history) => (operations) => judge(operations, history),

@@ -28,7 +28,6 @@ export interface DeliveryOptions {
 }
 
 const SENDS: readonly string[] = ['send', 'publish', 'enqueue']
-const MESSAGE_OPERATIONS: readonly string[] = [...SENDS, 'deliver', 'receive', 'dequeue', 'drain']
 
 export interface Message {
   readonly value: Value
@@ -145,7 +144,6 @@ export function messageChecker(
 ) {
   return tallyChecker({
     name,
-    operations: MESSAGE_OPERATIONS,
     needsResult: 'drain',
     isKeyed: false,
     phrases: { ...phrases, ...unsentPhrases },

@@ -1,11 +1,28 @@
 /** Finds content that a checker would misread, so that neither a pass nor a violation is reliable. */
+import { SESSION_CHECKS } from '../history/accepted-operations.js'
 import { findBlankReads, findUnrecordedReads } from '../history/missing-results.js'
+import type { SequentialSpecification } from '../history/specification.js'
 import { plural } from '../tally/index.js'
 import type { CheckedHistory } from './checked-history.js'
 
+export interface CheckScope {
+  /** The checker's name for `--check`. */
+  readonly name: string
+  readonly specification?: SequentialSpecification<unknown> | undefined
+}
+
+/** The checks that are defined by the order of each client's operations. */
+const CLIENT_ORDER_CHECKS: readonly string[] = ['sequential', 'causal', ...SESSION_CHECKS]
+
+/** A checker of several session guarantees has all their names, joined by "and". */
+const needsClientOrder = (name: string): boolean =>
+  name.split(' and ').some((part) => CLIENT_ORDER_CHECKS.includes(part))
+
 /** A user's specification decides for itself what a field or a missing result means. */
-export function findHistoryObstacle(checked: CheckedHistory): string | undefined {
-  const { ambiguousOutcome, unmodelled } = checked.defaults
+export function findHistoryObstacle(checked: CheckedHistory, { name, specification }: CheckScope): string | undefined {
+  const { ambiguousOutcome, unmodelled, unnamedClients } = checked.defaults
+  if (unnamedClients && (needsClientOrder(name) || specification?.usesProcess))
+    return 'the check depends on which client made each operation, and the history names no client'
   if (ambiguousOutcome !== undefined || checked.findOwnDoubt !== undefined) return ambiguousOutcome
   return unmodelled ?? describeUnrecordedReads(checked)
 }

@@ -1,6 +1,5 @@
 /** Applies the doubts to the result of a checker. */
 import type { History } from '../history/index.js'
-import type { SequentialSpecification } from '../history/specification.js'
 import type { EventTable } from '../history/table.js'
 import {
   type CheckResult,
@@ -14,16 +13,10 @@ import { type CheckedHistory, checkedHistoryOf } from './checked-history.js'
 import { checkDurability } from './durability.js'
 import { findGap } from './gaps.js'
 import { findIgnoredResults } from './ignored-results.js'
-import { findHistoryObstacle } from './obstacles.js'
+import { type CheckScope, findHistoryObstacle } from './obstacles.js'
 
 /** Defined in the bundle of a page, which reports no passes and should stay small. */
 declare const FAULTLINE_PAGE: true | undefined
-
-interface CheckScope {
-  /** The checker's name for `--check`. */
-  readonly name: string
-  readonly specification?: SequentialSpecification<unknown>
-}
 
 /** `check` is not called if no verdict would be reliable. Its result is returned as it is, if nothing is in doubt. */
 export function applyDoubts<E extends Evidence, Result extends CheckResult<E> | undefined = CheckResult<E>>(
@@ -41,7 +34,7 @@ function checkWithDoubts<E extends Evidence, Result extends CheckResult<E> | und
   check: () => Result,
 ): Result | CheckResult<E> {
   const { failure, notes = [] } = specification === undefined ? {} : findIgnoredResults(checked, specification)
-  const obstacle = findHistoryObstacle(checked) ?? failure
+  const obstacle = findHistoryObstacle(checked, { name, specification }) ?? failure
   const own = obstacle === undefined ? check() : unknown(obstacle)
   if (own === undefined || own.verdict === 'invalid') return own
   const gap = own.verdict === 'valid' ? findGap(checked, name) : undefined

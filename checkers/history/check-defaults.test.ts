@@ -61,6 +61,12 @@ describe('assumptions about initial values and nil', () => {
     expect(described(done('enqueue', '1') + done('dequeue', 'nil', '2'))).toEqual([undefined])
   })
 
+  test('are not reported for a list whose elements were all being appended', () => {
+    const readOf = (list: string) => done('txn', '[[:append 1 1] [:r 1 nil]]', `[[:append 1 1] [:r 1 ${list}]]`)
+    expect(described(readOf('[1]'))).toEqual([undefined])
+    expect(described(readOf('[7 1]'))).toEqual([[7, 1]])
+  })
+
   test('may differ per key', () => {
     expect([initialOf({ x: 0 }, 'x'), initialOf({ '7': 1 }, 7), initialOf({ x: 0 }, 'y')]).toEqual([0, 1, null])
     expect([initialOf(5, 'x'), initialOf([1], 'x'), initialOf(undefined, 'x')]).toEqual([5, [1], undefined])

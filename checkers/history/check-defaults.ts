@@ -1,6 +1,7 @@
 /** Chooses the default check for a history, and reports the assumptions made about missing settings. */
 
 import { isList, type Value } from '../../kernel/base/index.js'
+import { namesAccepting } from './accepted-operations.js'
 import { HistoryError } from './error.js'
 import { isNotFoundError } from './error-texts.js'
 import { operationNames } from './formats/fields.js'
@@ -16,8 +17,8 @@ const ALL = 'all'
 const KAFKA = 'kafka'
 
 /**
- * Returns the default check: the one named in the file, all levels for transactions, `kafka` for send and poll steps, a
- * Maelstrom workload's checker, or else `linearizable`. O(events).
+ * Returns the default check: the one named in the file, all levels for transactions, `kafka` for send and poll steps, the
+ * checker of a workload, or else `linearizable`. O(events).
  * @throws HistoryError if transactions are mixed with other operations, unless the user named a specification, which
  * may support both
  */
@@ -27,12 +28,11 @@ export function defaultCheckFor(recorded: Recorded, hasModel = false): string {
   if (defaults.check !== undefined) return defaults.check
   if (recorded.own !== undefined) return 'linearizable'
   if (isKafka(recorded.table)) return KAFKA
-  const workload = hasModel ? undefined : maelstromCheck(recorded)
-  if (workload !== undefined) return workload
   const { transactions, others } = kindsOf(recorded.table)
   // A specification may have its own meaning for inserts and deletes.
   if (others.size === 0 && transactions.size > 0 && !(hasModel && hasRowSteps(recorded.table))) return ALL
-  if (transactions.size === 0 || hasModel) return 'linearizable'
+  if (hasModel) return 'linearizable'
+  if (transactions.size === 0) return workloadCheck(recorded) ?? 'linearizable'
   const names = (kind: ReadonlyMap<number, number>) =>
     [...kind.keys()].map((name) => recorded.table.valueOf(name)).join(', ')
   throw new HistoryError({
@@ -54,13 +54,16 @@ export function isTransactional(recorded: Recorded): boolean {
   return transactions.size > 0 && others.size === 0
 }
 
-/** Recognises the workloads that have a checker of their own: broadcasts, unique ids, and counters with marked final reads. */
-function maelstromCheck({ table, defaults: { model } }: RecordedHistory): string | undefined {
+/**
+ * Returns the only checker that accepts the operations, if no specification does. Final reads mark a counter as eventually
+ * consistent, as in Maelstrom.
+ */
+function workloadCheck({ table, defaults: { model } }: RecordedHistory): string | undefined {
   if (model === 'counter') return table.finals.size > 0 ? 'pn-counter' : undefined
-  if (model !== undefined) return undefined
-  const names = operationNames(table)
-  if (names.has('generate') && names.size === 1) return 'unique-ids'
-  return names.has('broadcast') && names.size === (names.has('read') ? 2 : 1) ? 'set-full' : undefined
+  const used = operationNames(table)
+  if (model !== undefined || namesAccepting('model', used).length > 0) return undefined
+  const checks = namesAccepting('check', used)
+  return checks.length === 1 ? checks[0] : undefined
 }
 
 /** Finds the first step with an aggregate, a join or a limit. O(events). */

@@ -123,6 +123,7 @@ function describeChangedSettings({ defaults, format, table }: RecordedHistory): 
     lost.push('the settings of the recording, and the test that enough of it succeeded')
   if (defaults.stopped !== undefined) lost.push(`that the recording is incomplete: ${defaults.stopped}`)
   if (defaults.splitClients) lost.push('that some clients were split into several processes')
+  if (defaults.unnamedClients) lost.push('that the file names no clients, so that its process numbers are made up')
   if (failedCas === 'constrains') lost.push('that a failed compare-and-set is an observation')
   return lost
 }

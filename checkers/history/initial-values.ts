@@ -52,7 +52,7 @@ export function findInitialValues(history: History, defaults: FormatDefaults): I
       if (!isRead || byKey.has(nameOf(key)) || isEmpty(value)) continue
       if (sameValue(value, initialOf(defaults.initial, key) ?? null)) continue
       const writes = writesByKey.get(nameOf(key))
-      const writtenAt = writes?.invokedAt.get(valueKey(value)) ?? Infinity
+      const writtenAt = writes === undefined ? Infinity : writtenFrom(writes, value)
       const isBeforeWrites = operation.invoked < (writes?.acknowledgedAt ?? Infinity)
       if (isBeforeWrites ? writtenAt > operation.completed! : writtenAt === Infinity)
         byKey.set(nameOf(key), { value, position: operation.completed!, isBeforeWrites })
@@ -72,15 +72,23 @@ interface InitialValueWords {
   option(initial: Value): string
 }
 
-/** Returns the hint for a violation, or `undefined` if there is none. `passing` is the candidate that removes the violation. */
+/** Returns the hint for a violation, or `undefined` unless `passing`, a candidate, removes the violation. */
 export function describeInitialValues(
-  { value, isBeforeWrites, candidates }: InitialValues,
+  { value, isBeforeWrites }: InitialValues,
   passing: Value | undefined,
   { place, option }: InitialValueWords,
 ): string | undefined {
+  if (passing === undefined) return undefined
   const read = `${showValue(value)} was read${place}, ${isBeforeWrites ? 'before any write' : 'and never written'}`
-  if (passing !== undefined) return `${read} (if it was there from the start, judge with ${option(passing)})`
-  return isBeforeWrites ? `${read}, but the check also fails with ${option(candidates[0]!)}` : undefined
+  return `${read} (if it was there from the start, judge with ${option(passing)})`
+}
+
+/** The position from which the writes can explain a value. A list or a set may have been written element by element. */
+function writtenFrom({ invokedAt }: KeyWrites, value: Value): number {
+  const positionOf = (written: Value): number => invokedAt.get(valueKey(written)) ?? Infinity
+  if (!isList(value)) return positionOf(value)
+  const ofElements = value.reduce<number>((latest, element) => Math.max(latest, positionOf(element)), 0)
+  return Math.min(positionOf(value), ofElements)
 }
 
 const nameOf = (key: Value): string => (typeof key === 'string' ? key : valueKey(key))

@@ -1,4 +1,5 @@
 /** Exports for other folders. They are not part of the public `index.ts`. */
+export { namesAccepting } from './accepted-operations.js'
 export { defaultCheckFor, findUnsupportedQuery, isTransactional, nilReadNotes } from './check-defaults.js'
 export {
   edgeSentences,

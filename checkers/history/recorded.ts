@@ -54,6 +54,8 @@ export interface FormatDefaults {
   readonly ambiguousOutcome?: string
   /** Set when one client's operations were spread over several processes, so that only real time orders them. */
   readonly splitClients?: boolean
+  /** Set when the file names no client, so that the process numbers were made up by its reader. */
+  readonly unnamedClients?: boolean
 }
 
 /** A non-client event, usually a fault. It does not affect the verdict. */
@@ -127,6 +129,8 @@ export class Collector {
   readonly own: OwnReading | undefined
   /** @internal Set by a reader that applies conventions of the built-in specifications. */
   isInterpreted = false
+  /** @internal Set by a reader that has made up all process numbers. */
+  hasUnnamedClients = false
   readonly #clients = new ClientNumbers()
   #hasNames = false
   #outcomeConflict: string | undefined
@@ -233,7 +237,11 @@ export class Collector {
     const operations = isPaired(table)
     const numbers = this.#hasNames && operations !== undefined ? numberClients(table) : undefined
     if (numbers !== undefined) this.note(numbers)
-    const defaults = { ...(this.#outcomeConflict && { ambiguousOutcome: this.#outcomeConflict }), ...defaultsOf(table) }
+    const defaults = {
+      ...(this.#outcomeConflict && { ambiguousOutcome: this.#outcomeConflict }),
+      ...defaultsOf(table),
+      ...(this.hasUnnamedClients && { unnamedClients: true }),
+    }
     // The adapters of `record` classify their errors themselves.
     const notFound = operations === undefined || defaults.recording ? undefined : completeNotFoundReads(table, own)
     if (notFound !== undefined) this.note(notFound)

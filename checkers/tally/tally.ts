@@ -2,6 +2,7 @@
 
 import { listText } from '../../kernel/base/index.js'
 import { Numbering } from '../../kernel/base/integers/index.js'
+import { operationsOfCheck } from '../history/accepted-operations.js'
 import { type History, HistoryError, type Operation, pairOperations, showValue, type Value } from '../history/index.js'
 import { type CheckResult, type HistoryChecker, judgingWholeHistories, type Naming } from '../verdict.js'
 import { type FindingPhrases, Findings, missingResultsReason, type TallyEvidence } from './findings.js'
@@ -17,9 +18,8 @@ export interface ObjectResult {
 }
 
 interface TallyRules {
+  /** It also selects the accepted operations, in `history/accepted-operations.ts`. */
   readonly name: string
-  /** Accepted operation names. If absent, the checker validates operations itself. */
-  readonly operations?: readonly string[]
   /** The operation that never returns nil. Without a result, it counts as indeterminate, and its object cannot pass. */
   readonly needsResult?: string
   readonly isKeyed: boolean
@@ -32,7 +32,7 @@ export function tallyChecker(rules: TallyRules): HistoryChecker<TallyEvidence> {
     name: rules.name,
     check: (history) => {
       const operations = pairOperations(history)
-      for (const operation of operations) expectKnown(operation, rules)
+      expectAccepted(operations, rules.name)
       const judge = requiringResults(rules.prepare(operations, history), rules.needsResult)
       return resultOf(rules, rules.isKeyed ? byKey(operations) : [{ operations }], judge)
     },
@@ -135,12 +135,15 @@ function explain(
   return [`${scope}${numbers.join(', ')}.`, ...lines]
 }
 
-function expectKnown({ f, invoked }: Operation, { name, operations }: TallyRules): void {
-  if (operations === undefined || operations.includes(f)) return
+function expectAccepted(operations: readonly Operation[], name: string): void {
+  const accepted = operationsOfCheck(name)
+  if (accepted === undefined) return
+  const other = operations.find(({ f }) => !accepted.includes(f))
+  if (other === undefined) return
   throw new HistoryError({
-    position: invoked,
-    expected: listText(operations, 'or'),
-    got: f,
+    position: other.invoked,
+    expected: listText(accepted, 'or'),
+    got: other.f,
     hint: `the ${name} checker supports only these operations`,
   })
 }

@@ -76,7 +76,6 @@ const phrases: FindingPhrases = {
 export const bank = (options: BankOptions = {}) =>
   tallyChecker({
     name: 'bank',
-    operations: ['read', 'transfer'],
     isKeyed: true,
     phrases,
     prepare: (_, history) => (operations) => judge(operations, history, options),

@@ -1,7 +1,7 @@
 /**
  * `counter`: each successful read must be between the sum acknowledged before it began and the sum attempted before it
  * ended. Unlike in Jepsen, amounts may be negative: they reduce the lower bound when attempted, and the upper bound
- * when acknowledged. Findings:
+ * when acknowledged. A read of nil found no counter, and counts as a read of 0. Findings:
  *
  * - `out-of-bounds`: a read outside these bounds.
  *
@@ -43,7 +43,6 @@ function boundsOf({ value, detail }: Example): string {
 export const counterChecker = ({ initial = 0 }: CounterOptions = {}) =>
   tallyChecker({
     name: 'counter',
-    operations: ['add', 'read'],
     isKeyed: true,
     phrases,
     prepare: () => (operations) => judge(operations, initial),
@@ -79,7 +78,7 @@ function judge(operations: readonly Operation[], initial: number): ObjectResult 
       counts.reads += 1
       const before = atStart.get(operation)!
       atStart.delete(operation)
-      const value = numberOf(output!, completed!)
+      const value = numberOf(output ?? 0, completed!)
       const detail = {
         lower: initial + before.above + attempted.below,
         upper: initial + attempted.above + before.below,

@@ -42,7 +42,6 @@ const phrases: FindingPhrases = {
 export function eventualCounter(name: string, { initial = 0 }: CounterOptions = {}): HistoryChecker<TallyEvidence> {
   return tallyChecker({
     name,
-    operations: ['add', 'read', 'final-read'],
     isKeyed: true,
     phrases,
     prepare: (all, history) => {
@@ -72,9 +71,15 @@ function judge(operations: readonly Operation[], reads: readonly Operation[], in
       detail: { possible: showRanges(ranges) },
     }))
   }
-  const unrecorded = reads.filter(({ output }) => output === null).length
+  // Until an addition is acknowledged, the counter may not exist, and nil is its total of 0. Later, nil is a missing result.
+  const mayNotExist = (read: Operation): boolean =>
+    initial === 0 && !adds.some((add) => isAcknowledgedBefore(add, read))
+  const unrecorded = reads.filter((read) => read.output === null && !mayNotExist(read)).length
   return { counts, findings, ...(unrecorded > 0 && { unknown: missingResultsReason(unrecorded, 'final read') }) }
 }
+
+const isAcknowledgedBefore = (add: Operation, read: Operation): boolean =>
+  add.status === 'ok' && add.completed! < read.invoked
 
 const isCompletedRead = ({ f, status }: Operation) => f !== 'add' && status === 'ok'
 
@@ -95,7 +100,7 @@ function possibleTotals(adds: readonly Operation[], read: Operation, initial: nu
   let certain = initial
   const optional: number[] = []
   for (const add of adds) {
-    if (add.status === 'ok' && add.completed! < read.invoked) certain += amountOf(add)
+    if (isAcknowledgedBefore(add, read)) certain += amountOf(add)
     else if (add.invoked < read.completed!) optional.push(amountOf(add))
   }
   let ranges: Range[] = [[certain, certain]]

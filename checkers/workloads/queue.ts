@@ -44,13 +44,10 @@ export function withAttempt(dequeue: Operation, value: Value, operations: readon
   return { value, operations: mentionsOf(dequeue, attempt) }
 }
 
-export const QUEUE_OPERATIONS: readonly string[] = ['enqueue', 'dequeue', 'drain']
-
 /** O(n log n). */
 export const queueChecker = () =>
   tallyChecker({
     name: 'queue',
-    operations: QUEUE_OPERATIONS,
     needsResult: 'drain',
     isKeyed: true,
     phrases,

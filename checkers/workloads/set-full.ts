@@ -65,7 +65,6 @@ const phrases: FindingPhrases = {
 export const setFull = ({ linearizable = false }: SetFullOptions = {}) =>
   tallyChecker({
     name: 'set-full',
-    operations: ['add', 'broadcast', 'read'],
     isKeyed: true,
     phrases,
     prepare: (_, history) => (operations) => judge(operations, history, linearizable),

@@ -50,7 +50,6 @@ const phrases: FindingPhrases = {
 export const setChecker = () =>
   tallyChecker({
     name: 'set',
-    operations: ['add', 'read'],
     isKeyed: true,
     phrases,
     prepare: (_, history) => (operations) => judge(operations, history),

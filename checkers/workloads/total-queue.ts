@@ -25,7 +25,7 @@ import {
   plural,
   tallyChecker,
 } from '../tally/index.js'
-import { dequeuedValues, QUEUE_OPERATIONS, unexpectedDequeue, withAttempt } from './queue.js'
+import { dequeuedValues, unexpectedDequeue, withAttempt } from './queue.js'
 
 const phrases: FindingPhrases = {
   lost: {
@@ -40,7 +40,6 @@ const phrases: FindingPhrases = {
 export const totalQueue = () =>
   tallyChecker({
     name: 'total-queue',
-    operations: QUEUE_OPERATIONS,
     needsResult: 'drain',
     isKeyed: true,
     phrases,

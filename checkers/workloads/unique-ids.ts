@@ -29,7 +29,6 @@ const phrases: FindingPhrases = {
 export const uniqueIds = () =>
   tallyChecker({
     name: 'unique-ids',
-    operations: ['generate'],
     needsResult: 'generate',
     isKeyed: true,
     phrases,

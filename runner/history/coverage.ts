@@ -12,7 +12,10 @@ export function judgeUnmodelled(
   { flags }: HistoryTask,
 ): HistoryJudgement | undefined {
   if (recorded.kind !== 'events') return undefined
-  const reason = findHistoryObstacle(checkedRecording(recorded))
+  const reason = findHistoryObstacle(checkedRecording(recorded), {
+    name: checker,
+    specification: recorded.own?.specification,
+  })
   if (reason === undefined) return undefined
   return {
     checker,

@@ -124,6 +124,7 @@ describe('a read before every write', () => {
     ['linearizable', 'a text', op('read', null, 'a') + op('write', 'a'), `--initial '"a"'`],
     ['linearizable', 'a swap', op('cas', [3, 4]) + op('write', 3), '--initial 3'],
     ['sequential', 'a value that its client writes later', op('read', null, 0) + op('write', 0), '--initial 0'],
+    ['linearizable', 'a set', op('read', null, [7]) + op('add', 1) + op('read', null, [1, 7]), `--initial '[7]'`],
     ['counter', 'a count', op('read', null, 5) + op('add', 1), '--initial 5'],
     ['serializable', 'one value', txn(['r', 'x', 0]) + txn(['w', 'x', 1]), '--initial 0'],
     ['all', 'two keys', txn(['r', 'x', 1], ['r', 'y', 2]) + txn(['w', 'x', 1]), `--initial '{"x":1,"y":2}'`],
@@ -134,9 +135,9 @@ describe('a read before every write', () => {
     expect((await judge(text, { check, initial })).verdict).toBe('valid')
   })
 
-  test('says so if the initial value would not help', async () => {
-    const { notes } = await judge(op('read', null, 0) + op('write', 1) + op('read', null, 0))
-    expect(notes).toEqual(['0 was read in line 2, before any write, but the check also fails with --initial 0'])
+  test('has no note if the initial value would not help', async () => {
+    const { verdict, notes } = await judge(op('read', null, 0) + op('write', 1) + op('read', null, 0))
+    expect([verdict, notes]).toEqual(['invalid', []])
   })
 
   test('is not suggested by a stale read', async () => {

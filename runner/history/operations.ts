@@ -9,23 +9,20 @@ import {
   linearizable,
   type SequentialSpecification,
   sequential,
-  specificationNamed,
   specificationNames,
 } from '../../checkers/index.js'
 import { checkedRecording, findIgnoredResults, type ReportingLimits, withoutDoubts } from '../../checkers/internal.js'
 import { judgementOfTable } from '../../checkers/linearizability/index.js'
 import { isModelFile } from '../loading/model-specifier.js'
-import { isTooLarge, UsageError, unknownName } from '../platform/errors.js'
+import { isTooLarge, unknownName } from '../platform/errors.js'
 import { type CheckerAndSpecification, historyCore } from './core.js'
 import type { HistoryFlags } from './flags.js'
 import { parseInitial } from './initial-flag.js'
 import { searchKeyPart } from './key-part.js'
+import { missingModelError } from './missing-model.js'
 import { type HistoryJudgement, type HistoryTask, partialJudgement, unexplainedViolation } from './outcome.js'
 import { judgeInParallel } from './parallel.js'
 import { type SpecificationReference, specificationOf } from './specification.js'
-
-/** Maximum number of operation names in a message. */
-const NAMES_MAX = 8
 
 interface SelectedChecker extends CheckerAndSpecification {
   readonly check: string
@@ -104,7 +101,7 @@ async function selectChecker(recorded: RecordedHistory, check: string, flags: Hi
     return { check, model, checker: checkerOf(specification), specification, reference, headerDefaults: own }
   }
   const model = flags.model ?? defaults.model
-  if (model === undefined) throw missingModelError(recorded)
+  if (model === undefined) throw missingModelError(operationNames(recorded.table), recorded.file)
   const headerDefaults: FormatDefaults = {
     ...defaults,
     ...own,
@@ -116,18 +113,4 @@ async function selectChecker(recorded: RecordedHistory, check: string, flags: Hi
   const specification = await specificationOf(reference)
   if (!specification) throw unknownName('specification', model, specificationNames, { where: `in ${recorded.file}` })
   return { check, model, checker: checkerOf(specification), specification, reference, headerDefaults }
-}
-
-function missingModelError({ table, file }: RecordedHistory): UsageError {
-  const names = [...operationNames(table)]
-  const listed = names.slice(0, NAMES_MAX).join(', ')
-  const fitting = specificationNames.filter((name) => {
-    const { operations } = specificationNamed(name)!
-    return names.every((f) => Object.hasOwn(operations, f))
-  })
-  return new UsageError(
-    fitting.length > 0
-      ? `expected --model (${fitting.join(', ')}) for ${file}: its operations (${listed}) do not suggest one`
-      : `expected --model <file.ts>, a specification of your own, for ${file}: none that comes with Faultline has all of its operations (${listed})`,
-  )
 }

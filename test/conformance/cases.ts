@@ -28,7 +28,12 @@ function copyCase(source: string): string {
   return cwd
 }
 
-export function testCases(inputs: string): void {
+interface CaseOptions {
+  /** Whether every run has all cases of the folder. By default, it has only those in `IN_EVERY_RUN`. */
+  readonly isInEveryRun?: boolean
+}
+
+export function testCases(inputs: string, { isInEveryRun = false }: CaseOptions = {}): void {
   const table = join(data, inputs, 'CASES.tsv')
   if (!existsSync(table)) {
     reportMissing(inputs)
@@ -38,7 +43,7 @@ export function testCases(inputs: string): void {
   const rows = lines.map((line) => line.split('\t') as [name: string, command: string, codes: string, pattern?: string])
   for (const [name, command, codes, pattern = ''] of rows)
     test(`${inputs}/${name}: ${command}`, {
-      tags: IN_EVERY_RUN.includes(name) ? [] : ['long'],
+      tags: isInEveryRun || IN_EVERY_RUN.includes(name) ? [] : ['long'],
       timeout: LONG.testMs,
     }, async () => {
       const line = /^(check|exhaust) /.test(command) ? `${command} --no-database` : command

@@ -17,3 +17,6 @@ const SUBJECTS = [
 ]
 
 for (const inputs of ['inputs', ...SUBJECTS.map((subject) => `inputs-${subject}`)]) testCases(inputs)
+
+// These are histories of a few lines that guard the verdicts of the checkers.
+testCases('checkers/inputs', { isInEveryRun: true })

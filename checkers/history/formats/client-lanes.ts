@@ -1,11 +1,11 @@
 /** Assigns processes to the timed operations of clients. A process runs one operation at a time; a client may not. */
-import type { EventTable } from '../table.js'
+import { ABSENT, type EventTable } from '../table.js'
 
 /** Clients and processes are codes of the table. */
 export class ClientLanes {
   /** Number of the first additional process. */
   readonly firstExtra: number
-  /** The client of each additional process. */
+  /** The client of each additional process, or `ABSENT` if it has none. */
   readonly extras: number[] = []
   readonly #clients = new Map<number, { readonly idle: number[]; open: number; latest: number }>()
   readonly #running = new Map<number, number>()
@@ -29,8 +29,7 @@ export class ClientLanes {
   begin(client: number, operation: number, completes: boolean): number {
     const lanes = this.#clients.get(client)!
     // A forbidden overlap keeps the busy process, so that pairing reports it with its line.
-    if (lanes.open === 0 || this.allowsOverlap)
-      lanes.latest = lanes.idle.pop() ?? this.table.processCode(this.firstExtra + this.extras.push(client) - 1)
+    if (lanes.open === 0 || this.allowsOverlap) lanes.latest = lanes.idle.pop() ?? this.#addProcess(client)
     if (completes) lanes.open += 1
     this.#running.set(operation, lanes.latest)
     return lanes.latest
@@ -44,5 +43,14 @@ export class ClientLanes {
       lanes.idle.push(process)
     }
     return process
+  }
+
+  /** Returns a new process for an operation that names no client, in a file whose other operations do. */
+  addUnnamed(): number {
+    return this.#addProcess(ABSENT)
+  }
+
+  #addProcess(client: number): number {
+    return this.table.processCode(this.firstExtra + this.extras.push(client) - 1)
   }
 }

@@ -32,6 +32,7 @@ import { isFailure, isOutcomeField } from './outcome-conflicts.js'
 import { type Outcome, OutcomeReader, Struct, statusNamed } from './outcome-fields.js'
 import { suggestedModel } from './suggest.js'
 import { isOpenEnd, readOperations, TimedOperations } from './timed.js'
+import { numberUnnamedEvents } from './unnamed-clients.js'
 
 const EVENT = /[,;\t]\s*"?(invoke|ok|fail|info)"?\s*[,;\t]/
 const TITLES_MAX = 20
@@ -64,6 +65,8 @@ class TableReader {
   #whole: SourceLine | undefined
   #hasDecimals = false
   #hasUnreadTimes = false
+  /** Whether any event names its client. */
+  #hasProcesses = false
   #outcomeColumns: readonly number[] = []
   #otherColumns: readonly number[] = []
   readonly #outcomes: OutcomeReader
@@ -98,6 +101,7 @@ class TableReader {
     }
     this.#ownColumns?.finish()
     if (this.#operations.length > 0) this.#operations.collect(this.#collector, options.ties ?? 'concurrent')
+    else if (!this.#hasProcesses) numberUnnamedEvents(this.#collector)
     if (this.#titles > 0)
       this.#collector.note(`${this.#titles} ${this.#titles === 1 ? 'row' : 'rows'} above the header left out`)
     return this.#collector.finish((table) => {
@@ -216,9 +220,10 @@ class TableReader {
     const outcome = this.#outcome(row, cells, flags, type)
     const value = this.#eventValue(row, cells, outcome)
     const error = cells.error ?? (type === 'fail' || type === 'info' ? outcome.error : undefined)
+    const process = this.#value(row, cells.process)
     const isClient = this.#collector.take(
       {
-        process: this.#value(row, cells.process) ?? 0,
+        process: process ?? 0,
         type,
         f,
         value,
@@ -231,8 +236,9 @@ class TableReader {
       },
       row.number,
     )
-    if (isClient)
-      this.#collector.verifyOutcome(Object.entries(flags), { f, type, result: value, error, line: row.number })
+    if (!isClient) return
+    this.#hasProcesses ||= process !== undefined
+    this.#collector.verifyOutcome(Object.entries(flags), { f, type, result: value, error, line: row.number })
   }
 
   #operation(row: SourceLine, cells: Cells, flags: Flags): void {

@@ -18,7 +18,7 @@ describe('histories with intervals', () => {
 
   test("in fastlin's format become events in time order, with completions first on ties", () => {
     const text = '# stack\npush 7 1 3\npop 7 3 4\npop -1 2 4'
-    expect(readHistory(text).defaults).toEqual({ model: 'stack' })
+    expect(readHistory(text).defaults).toEqual({ model: 'stack', unnamedClients: true })
     expect(f(readHistory(text))).toEqual([
       [0, 'invoke', 'push', 7],
       [1, 'invoke', 'pop', undefined],

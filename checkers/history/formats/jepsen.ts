@@ -32,6 +32,7 @@ import { operationNames } from './fields.js'
 import { splitPairs } from './independent.js'
 import { EventReader } from './jepsen-event.js'
 import { suggestedModel } from './suggest.js'
+import { numberUnnamedEvents } from './unnamed-clients.js'
 
 export const jepsenEdn: HistoryFormat = {
   name: 'edn',
@@ -73,6 +74,7 @@ export function readEdn(
   )
   if (!hasKeysMark) {
     const assumed = [addInvocations(table, reader.isNameless)]
+    if (reader.isNameless && assumed[0] === undefined) numberUnnamedEvents(collector)
     splitPairs(collector, values.hasTuples)
     assumed.push(completeWrites(collector))
     for (const sentence of assumed) if (sentence !== undefined) collector.note(sentence)

@@ -19,6 +19,7 @@ import { isOpenAtEnd, type JsonObject } from './json-object.js'
 import { jsonOperations } from './json-operations.js'
 import { findObjectAfterPrefix, hasTimedOperationLine, jsonShapeOf, withoutWrapping } from './json-shape.js'
 import { suggestedModel } from './suggest.js'
+import { numberUnnamedEvents } from './unnamed-clients.js'
 
 export function readJson(format: string, given: Source, options: ReaderOptions): Recorded {
   const { head, source } = peek(given)
@@ -133,8 +134,9 @@ class JsonReader {
     if (declaredDefaults === undefined) {
       const assumed = addInvocations(table, events.isNameless)
       if (assumed !== undefined) collector.note(assumed)
+      else if (events.isNameless) numberUnnamedEvents(collector)
       splitPairs(collector, false)
-    }
+    } else if (events.isNameless) numberUnnamedEvents(collector)
     return collector.finish((table) => {
       const model = declaredDefaults?.model ?? suggestedModel(table)
       return { ...declaredDefaults, ...(model === undefined ? {} : { model }) }

@@ -54,7 +54,7 @@ export class OperationDecoder {
     finishRow(this.collector, row, parts, { f, type, result: output, error, line })
     const times = { start, end: type === 'invoke' ? Number.POSITIVE_INFINITY : end }
     return {
-      process: cells.process ?? 0,
+      process: cells.process,
       f,
       ...(key === null ? {} : { key }),
       input,

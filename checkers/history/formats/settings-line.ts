@@ -23,6 +23,7 @@ const validators: Readonly<Record<keyof FormatDefaults, (value: Value) => boolea
   unmodelled: (value) => typeof value === 'string',
   ambiguousOutcome: (value) => typeof value === 'string',
   splitClients: (value) => typeof value === 'boolean',
+  unnamedClients: (value) => typeof value === 'boolean',
   recording: (value) => {
     const { notes } = Object(value) as { notes?: unknown }
     return Array.isArray(notes) && notes.every((note) => typeof note === 'string')
@@ -51,6 +52,7 @@ const EXPECTED: Readonly<Record<keyof FormatDefaults, string>> = {
   unmodelled: '"unmodelled" to be a text',
   ambiguousOutcome: '"ambiguousOutcome" to be a text',
   splitClients: '"splitClients" to be true or false',
+  unnamedClients: '"unnamedClients" to be true or false',
   recording: '"recording" to be an object with a list of "notes"',
   stopped: '"stopped" to be a text',
 }

@@ -5,10 +5,11 @@ import { isNemesis } from '../clients.js'
 import type { Collector } from '../recorded.js'
 import { ABSENT, type EventTable, eventTypes } from '../table.js'
 import { ClientLanes } from './client-lanes.js'
+import { UnnamedClients } from './unnamed-clients.js'
 
 export interface TimedOperation {
-  /** The client's number or name. Default: the smallest free number. */
-  readonly process?: Value
+  /** The client's number or name. Absent or nil if the file does not say. */
+  readonly process?: Value | undefined
   readonly f: string
   readonly key?: Value
   readonly input?: Value
@@ -68,7 +69,8 @@ export class TimedOperations {
     const { table } = this
     this.push(table.codeOf(f), table.codeOf(input), table.codeOf(output), start, end, line)
     const at = this.length - 1
-    if (process !== undefined) this.#processes = this.#with(this.#processes, at, table.codeOf(process))
+    if (process !== undefined && process !== null)
+      this.#processes = this.#with(this.#processes, at, table.codeOf(process))
     if (key !== undefined) this.#objects = this.#with(this.#objects, at, table.codeOf(key))
     if (type !== undefined) this.#types = this.#with(this.#types, at, eventTypes.indexOf(type))
     if (error !== undefined && type !== 'ok') this.#errors = this.#with(this.#errors, at, table.codeOf(error))
@@ -105,19 +107,25 @@ export class TimedOperations {
    * @param allowsOverlap whether one client may have several open operations
    */
   collect(collector: Collector, ties: 'concurrent' | 'sequential', allowsOverlap = false): void {
-    const processes = new Processes(this.length)
     const clients = new Set(this.#processes?.subarray(0, this.length))
     for (const code of clients)
       if (code === ABSENT || isNemesis(showValue(this.table.valueOf(code)))) clients.delete(code)
     const lanes = new ClientLanes(this.table, clients, allowsOverlap)
+    const unnamed = new UnnamedClients(collector)
+    // The process of each operation that names no client.
+    const invented = new Int32Array(this.length)
     for (const event of this.#order(ties)) {
       const at = operationIndexOf(event)
       const isStart = isStartEvent(event)
       const given = this.#processes?.[at] ?? ABSENT
-      let process = given === ABSENT ? codeOfClientNumber(isStart ? processes.take(at) : processes.release(at)) : given
       const value = isStart ? this.#inputs[at]! : this.#outputs[at]!
       const ended = this.#types?.[at] ?? ABSENT
-      if (given !== ABSENT && clients.has(given)) {
+      let process = given
+      if (given === ABSENT) {
+        if (isStart) invented[at] = clients.size === 0 ? codeOfClientNumber(unnamed.take()) : lanes.addUnnamed()
+        else if (clients.size === 0) unnamed.release(invented[at]! >> 1, ended, this.#inputs[at]!)
+        process = invented[at]!
+      } else if (clients.has(given)) {
         const completes = ended !== INFO && this.#ends[at] !== Number.POSITIVE_INFINITY
         process = isStart ? lanes.begin(given, at, completes) : lanes.end(given, at, completes)
       }
@@ -141,8 +149,10 @@ export class TimedOperations {
       collector.take({ process: this.table.valueOf(process), type: eventTypes[type]!, f, ...rest, time }, line)
     }
     this.hasSplitClients = lanes.extras.length > 0
-    if (!this.hasSplitClients) return
-    const example = `${showValue(this.table.valueOf(lanes.extras[0]!))} as ${lanes.firstExtra}`
+    if (lanes.extras.includes(ABSENT)) collector.note('each operation without a client counts as a client of its own')
+    const split = lanes.extras.findIndex((client) => client !== ABSENT)
+    if (split < 0) return
+    const example = `${showValue(this.table.valueOf(lanes.extras[split]!))} as ${lanes.firstExtra + split}`
     collector.note(`a client with an operation still open continues under a new number (first ${example})`)
   }
 
@@ -239,28 +249,5 @@ function byDigit(keys: Uint32Array, shift: number, from: Uint32Array, to: Uint32
   for (let i = 0; i < from.length; i += 1) {
     const event = from[i]!
     to[begins[(keys[event]! >>> shift) & (DIGITS - 1)]!++] = event
-  }
-}
-
-/** Allocates unused process numbers, all below the peak number of open operations. */
-class Processes {
-  readonly #free: number[] = []
-  readonly #taken: Int32Array
-  #count = 0
-
-  constructor(operations: number) {
-    this.#taken = new Int32Array(operations)
-  }
-
-  take(index: number): number {
-    const process = this.#free.pop() ?? this.#count++
-    this.#taken[index] = process
-    return process
-  }
-
-  release(index: number): number {
-    const process = this.#taken[index]!
-    this.#free.push(process)
-    return process
   }
 }

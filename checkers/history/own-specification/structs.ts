@@ -148,7 +148,7 @@ export class OwnDecoder {
     const { cells, start, line } = row
     const f = this.#name(row, parts)
     const end = outcomeContextOf(row, f).status === 'invoke' ? Number.POSITIVE_INFINITY : row.end
-    const process = cells.process ?? 0
+    const { process } = cells
     return parts.key === null ? { process, f, start, end, line } : { process, f, key: parts.key, start, end, line }
   }
 

@@ -7,7 +7,10 @@ import { reject, type SequentialSpecification } from '../../history/specificatio
 import { VALUE_OPTIONS } from './arguments.js'
 import type { RegisterOptions } from './registers.js'
 
-/** `add` a number, which may be negative, and `read` the total. It starts at `initial`, by default 0. */
+/**
+ * `add` a number, which may be negative, and `read` the total. It starts at `initial`, by default 0. A read of nil found
+ * no counter, and counts as a read of 0.
+ */
 export function counter(options: RegisterOptions = {}): SequentialSpecification<number> {
   checkOptionNames('counter', options, VALUE_OPTIONS)
   const initial = options.initial ?? 0
@@ -24,7 +27,7 @@ export function counter(options: RegisterOptions = {}): SequentialSpecification<
       },
       read: {
         kind: 'read',
-        step: (total, { output }) => (output === total ? total : reject(`the total is ${total}`)),
+        step: (total, { output }) => ((output ?? 0) === total ? total : reject(`the total is ${total}`)),
         saysNothing: ({ output }) => options.nil === 'wildcard' && output === null,
       },
     },

@@ -63,6 +63,7 @@ const NAMED_OPTIONS = {
   unmodelled: 0,
   ambiguousOutcome: 0,
   splitClients: 0,
+  unnamedClients: 0,
 } as const
 
 /** In display order. */

@@ -8,6 +8,7 @@ import { type FormatDefaults, type RecordedHistory, readHistory } from '../../..
 import { Collector, defaultCheckFor } from '../../../checkers/history/internal.js'
 import type { SequentialSpecification } from '../../../checkers/index.js'
 import { checkNamed, type HistoryFlags } from '../../history/flags.js'
+import { missingModelError } from '../../history/missing-model.js'
 import { ownSpecificationOf, specificationOf } from '../../history/specification.js'
 import { isModelFile } from '../../loading/model-specifier.js'
 import { UsageError } from '../../platform/errors.js'
@@ -181,8 +182,7 @@ async function obstacleToSplitting(
     if (!table.types.subarray(0, table.length).includes(0)) return 'the history has no invocations'
   }
   const model = flags.model ?? sample.defaults.model
-  if (model === undefined)
-    throw new UsageError(`expected --model: the operations (${used.slice(0, 8).join(', ')}) do not suggest one`)
+  if (model === undefined) throw missingModelError(new Set(used), 'the history')
   if (model === 'multi-register' && used.includes('txn')) return 'transactions span keys'
   const isOwn = flags.model !== undefined && isModelFile(flags.model)
   const specification = await specificationOf(isOwn ? { file: model } : { name: model, options: {} })
