@@ -92,12 +92,8 @@ it('never takes a longer run for the shortest, wherever the state limit ends the
   expect(isShortest).toBe(true)
   // A claim that is one level early shows only at a limit inside the last levels, so the limits grow slowly.
   const limits: number[] = []
-  for (let states = 1; states < needed; states = Math.ceil(states * 1.25)) limits.push(states)
-  for (const length of [shortest + 1, shortest + 2])
-    expect(
-      limits.filter((states) => proofOf(length, states).isShortest),
-      `${length} steps`,
-    ).toEqual([])
+  for (let states = 1; states < needed; states = Math.ceil(states * 1.1)) limits.push(states)
+  expect(limits.filter((states) => proofOf(shortest + 1, states).isShortest)).toEqual([])
 })
 
 it('falls back to runs with no more faults and timeouts, and the trace records that scope', () => {

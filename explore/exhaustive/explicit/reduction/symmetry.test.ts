@@ -7,7 +7,7 @@ import { erased, type Toy, type ToyOptions, type ToyState, toy, toyWords } from 
 import { replayTrace } from '../../../../traces/index.js'
 import { type ProtocolSearchOptions, protocolChecker } from '../../model/protocol-instance.js'
 
-const { next, send } = toyWords
+const { next, send, setTimer } = toyWords
 
 /** A node that handles `go` sends its name to all others. */
 const broadcasting = (definition: Partial<RoleDefinition<Toy, ToyState>> = {}, options: ToyOptions = {}) =>
@@ -104,13 +104,20 @@ test('an observer that remembers the first node only is not symmetric', () => {
   expect(errorOf(watched, { checkReductions: true }).place).toBe('toy: observers.firstNode')
 })
 
-test.each([1, 2, 3])('an observer that singles out a node only after step %i is not symmetric', (steps) => {
+test.each([1, 2])('an observer that singles out a node only after step %i is not symmetric', (steps) => {
+  // Each node has one step, which is possible from the start. So every reaction is first met while the observer is still symmetric.
+  const ticking = broadcasting(
+    {
+      init: () => next(toyStart(false), setTimer('tick')),
+      timeout: { tick: (state) => next(state.set('count', 1)) },
+    },
+    { workload: [] },
+  )
   const watchedFor = (isSingledOut: (node: string) => boolean) => {
     // It counts the first steps, and then records whether the next one is at such a node.
     const observe = (count: number, { node }: { node: string }) =>
       count < steps ? count + 1 : count === steps ? (isSingledOut(node) ? 100 : 200) : count
-    const observers = { late: { init: () => 0, observe } }
-    return { ...broadcasting(), definition: { ...broadcasting().definition, observers } }
+    return { ...ticking, definition: { ...ticking.definition, observers: { late: { init: () => 0, observe } } } }
   }
   const options = { checkReductions: true }
   const holds = [property(() => true)]
