@@ -11,12 +11,13 @@ export interface CheckScope {
   readonly specification?: SequentialSpecification<unknown> | undefined
 }
 
-/** The checks that are defined by the order of each client's operations. */
+/** The checks that are defined by the order of each client's operations, besides the `strong-session-` levels. */
 const CLIENT_ORDER_CHECKS: readonly string[] = ['sequential', 'causal', ...SESSION_CHECKS]
 
-/** A checker of several session guarantees has all their names, joined by "and". */
-const needsClientOrder = (name: string): boolean =>
-  name.split(' and ').some((part) => CLIENT_ORDER_CHECKS.includes(part))
+function needsClientOrder(name: string): boolean {
+  // A checker of several session guarantees has all their names, joined by "and".
+  return name.startsWith('strong-session-') || name.split(' and ').some((part) => CLIENT_ORDER_CHECKS.includes(part))
+}
 
 /** A user's specification decides for itself what a field or a missing result means. */
 export function findHistoryObstacle(checked: CheckedHistory, { name, specification }: CheckScope): string | undefined {

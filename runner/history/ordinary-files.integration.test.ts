@@ -139,9 +139,10 @@ describe('a file without clients', () => {
           end: 10 * i + 5,
         })),
       )
-    const check = 'strong-session-serializable'
-    expect(await verdict(rows({}), { check })).toBe('valid')
-    expect(await verdict(rows({ client: 0 }), { check })).toBe('invalid')
+    const withSessionOrder = { check: 'read-atomic', definition: 'biswas-enea' }
+    expect(await verdict(rows({}), withSessionOrder)).toBe('valid')
+    expect(await verdict(rows({ client: 0 }), withSessionOrder)).toBe('invalid')
+    expect(await verdict(rows({}), { check: 'strong-session-serializable' })).toBe('unknown')
     expect(await verdict(rows({}), { check: 'strict-serializable' })).toBe('invalid')
   })
 
