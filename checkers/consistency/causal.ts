@@ -22,7 +22,7 @@ export function causal(): HistoryChecker<IsolationEvidence> {
     check: (history, limits = {}) => judgeLevel(observeItems(toTransactions(history)), 'causal', 'biswas-enea', limits),
     explain: explainWithTransactions,
   })
-  return withDoubts(plain, { name: 'causal' })
+  return withDoubts(plain, { name: 'causal', usesClientOrder: true })
 }
 
 /** Converts each operation to a one-step transaction. Drops reads that returned no result. */

@@ -9,20 +9,23 @@ export interface CheckScope {
   /** The checker's name for `--check`. */
   readonly name: string
   readonly specification?: SequentialSpecification<unknown> | undefined
+  /** For a check of each client's order that has the name of an isolation level without one. */
+  readonly usesClientOrder?: boolean
 }
 
 /** The checks that are defined by the order of each client's operations, besides the `strong-session-` levels. */
-const CLIENT_ORDER_CHECKS: readonly string[] = ['sequential', 'causal', ...SESSION_CHECKS]
+const CLIENT_ORDER_CHECKS: readonly string[] = ['sequential', ...SESSION_CHECKS]
 
-function needsClientOrder(name: string): boolean {
+function needsClientOrder({ name, specification, usesClientOrder }: CheckScope): boolean {
+  if (usesClientOrder || specification?.usesProcess) return true
   // A checker of several session guarantees has all their names, joined by "and".
   return name.startsWith('strong-session-') || name.split(' and ').some((part) => CLIENT_ORDER_CHECKS.includes(part))
 }
 
 /** A user's specification decides for itself what a field or a missing result means. */
-export function findHistoryObstacle(checked: CheckedHistory, { name, specification }: CheckScope): string | undefined {
+export function findHistoryObstacle(checked: CheckedHistory, scope: CheckScope): string | undefined {
   const { ambiguousOutcome, unmodelled, unnamedClients } = checked.defaults
-  if (unnamedClients && (needsClientOrder(name) || specification?.usesProcess))
+  if (unnamedClients && needsClientOrder(scope))
     return 'the check depends on which client made each operation, and the history names no client'
   if (ambiguousOutcome !== undefined || checked.findOwnDoubt !== undefined) return ambiguousOutcome
   return unmodelled ?? describeUnrecordedReads(checked)

@@ -30,11 +30,12 @@ export function applyDoubts<E extends Evidence, Result extends CheckResult<E> | 
 
 function checkWithDoubts<E extends Evidence, Result extends CheckResult<E> | undefined>(
   checked: CheckedHistory,
-  { name, specification }: CheckScope,
+  scope: CheckScope,
   check: () => Result,
 ): Result | CheckResult<E> {
+  const { name, specification } = scope
   const { failure, notes = [] } = specification === undefined ? {} : findIgnoredResults(checked, specification)
-  const obstacle = findHistoryObstacle(checked, { name, specification }) ?? failure
+  const obstacle = findHistoryObstacle(checked, scope) ?? failure
   const own = obstacle === undefined ? check() : unknown(obstacle)
   if (own === undefined || own.verdict === 'invalid') return own
   const gap = own.verdict === 'valid' ? findGap(checked, name) : undefined

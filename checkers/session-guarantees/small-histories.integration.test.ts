@@ -1,17 +1,19 @@
 /** Compares the session guarantees with two independent oracles on all small histories. */
 import { describe, expect, test } from 'vitest'
+import type { Value } from '../history/index.js'
 import {
   historyText,
   operationEvents,
   type Scope,
   type SmallHistory,
+  type Step,
   scopeTitle,
   smallHistories,
   transactionEvents,
 } from '../testing/small-transactions.js'
 import { sessionGuarantees } from './checker.js'
 import type { SessionGuarantee } from './evidence.js'
-import { type SmallUnit, satisfiesGuarantees } from './testing/definition.js'
+import { type SmallAccess, type SmallUnit, satisfiesGuarantees } from './testing/definition.js'
 import { ServerOracle } from './testing/servers.js'
 
 const scopesOf = (sizes: readonly Omit<Scope, 'data' | 'timing'>[]): Scope[] =>
@@ -46,15 +48,16 @@ const CHECKED = [...ALL.map((guarantee) => [guarantee]), ALL].map((names) => ({
   checker: sessionGuarantees(names),
 }))
 
+const STATUSES = { ok: 'committed', fail: 'aborted', info: 'unknown' } as const
+
+function accessOf([type, key, value = null]: Step): SmallAccess {
+  return { type: type === 'r' ? 'read' : type === 'w' ? 'write' : 'append', key: key as string, value: value as Value }
+}
+
 function unitsOf(history: SmallHistory): SmallUnit[][] {
   const sessions: SmallUnit[][] = []
-  for (const { process, outcome, steps } of history) {
-    const accesses = steps.map(([type, key, value]) => ({ type: { r: 'read', w: 'write' }[type] ?? type, key, value }))
-    sessions[process] = [
-      ...(sessions[process] ?? []),
-      { status: { ok: 'committed', fail: 'aborted', info: 'unknown' }[outcome], accesses },
-    ]
-  }
+  for (const { process, outcome, steps } of history)
+    sessions[process] = [...(sessions[process] ?? []), { status: STATUSES[outcome], accesses: steps.map(accessOf) }]
   return sessions
 }
 

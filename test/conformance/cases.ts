@@ -31,9 +31,11 @@ function copyCase(source: string): string {
 interface CaseOptions {
   /** Whether every run has all cases of the folder. By default, it has only those in `IN_EVERY_RUN`. */
   readonly isInEveryRun?: boolean
+  /** Cases that ask for something which the manual states as a limit. */
+  readonly except?: readonly string[]
 }
 
-export function testCases(inputs: string, { isInEveryRun = false }: CaseOptions = {}): void {
+export function testCases(inputs: string, { isInEveryRun = false, except = [] }: CaseOptions = {}): void {
   const table = join(data, inputs, 'CASES.tsv')
   if (!existsSync(table)) {
     reportMissing(inputs)
@@ -41,7 +43,7 @@ export function testCases(inputs: string, { isInEveryRun = false }: CaseOptions 
   }
   const [, ...lines] = readFileSync(table, 'utf8').trimEnd().split(/\r?\n/)
   const rows = lines.map((line) => line.split('\t') as [name: string, command: string, codes: string, pattern?: string])
-  for (const [name, command, codes, pattern = ''] of rows)
+  for (const [name, command, codes, pattern = ''] of rows.filter(([name]) => !except.includes(name)))
     test(`${inputs}/${name}: ${command}`, {
       tags: isInEveryRun || IN_EVERY_RUN.includes(name) ? [] : ['long'],
       timeout: LONG.testMs,

@@ -19,4 +19,5 @@ const SUBJECTS = [
 for (const inputs of ['inputs', ...SUBJECTS.map((subject) => `inputs-${subject}`)]) testCases(inputs)
 
 // These are histories of a few lines that guard the verdicts of the checkers.
-testCases('checkers/inputs', { isInEveryRun: true })
+// The case of ITF asks for strings in fields that programs of the releases read as objects (docs/results/exports.md).
+testCases('checkers/inputs', { isInEveryRun: true, except: ['itf-metadata'] })
