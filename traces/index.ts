@@ -36,6 +36,7 @@ export {
   systemOf,
   systemOptionsOf,
 } from './replay.js'
+export { scheduleOfTrace } from './schedule.js'
 export { maskTrace, rememberSecretsInTrace } from './secrets.js'
 export {
   type FailingSystem,
@@ -46,4 +47,3 @@ export {
 } from './shrink/index.js'
 export type { Trace, TraceOrigin, TraceStep } from './trace.js'
 export { formatTrace, parseTraceOfAny, renderTrace, traceKind } from './trace-kind.js'
-export { scheduleOfTrace } from './schedule.js'

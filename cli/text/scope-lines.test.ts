@@ -52,9 +52,13 @@ test('counts the workloads of an open one, and names the configurations that hav
     listed: { clients: [[put]] },
   }
   const protocol = modelWith<{ clients: object[][] }>(configs, { workload: ({ clients }) => clients })
-  expect(scopeOf(protocol, 'small')).toEqual(['1 node, 2 clients that run any of 6 workloads of 3 operations; no faults'])
+  expect(scopeOf(protocol, 'small')).toEqual([
+    '1 node, 2 clients that run any of 6 workloads of 3 operations; no faults',
+  ])
   expect(scopeOf(protocol, 'small', 'huge')[0]).toContain('any of up to about 10^20 workloads;')
-  expect(scopeOf(protocol, 'small', 'listed')[0]).toContain('any of 6 workloads in small, and otherwise only listed operations')
+  expect(scopeOf(protocol, 'small', 'listed')[0]).toContain(
+    'any of 6 workloads in small, and otherwise only listed operations',
+  )
 })
 
 test('tells settings from budgets, nodes and operations by their use, whatever their names', () => {

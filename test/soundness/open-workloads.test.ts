@@ -54,7 +54,9 @@ describe('an entry with anyOf', () => {
     expect(guardOpenEntries(listed)).toBe(listed)
     const { clients } = guardOpenEntries({ clients: [[read, { anyOf: [read, write] }]] })
     expect(JSON.stringify(clients)).toBe(JSON.stringify([[read, { anyOf: [read, write] }]]))
-    expect(() => clients.flat().map((each) => (each as typeof read).f)).toThrow('config.clients[0][1]: expected one operation')
+    expect(() => clients.flat().map((each) => (each as typeof read).f)).toThrow(
+      'config.clients[0][1]: expected one operation',
+    )
   })
 
   test('is refused by the measurement of latency', () => {
@@ -71,13 +73,18 @@ describe('an entry with anyOf', () => {
 
 describe('anyTransaction', () => {
   test('has every transaction once, the shortest first', () => {
-    const texts = anyTransaction(1, ['x', 'y']).anyOf.map(({ value }) => value.map((step) => step.join(' ').trim()).join(', '))
+    const texts = anyTransaction(1, ['x', 'y']).anyOf.map(({ value }) =>
+      value.map((step) => step.join(' ').trim()).join(', '),
+    )
     expect(new Set(texts).size).toBe(4 + 4 * 4)
     expect(texts.slice(0, 6)).toEqual(['r x', 'w x 11', 'r y', 'w y 11', 'r x, r x', 'r x, w x 12'])
   })
 
   test('gives different entries, and different steps, different values', () => {
-    const valuesOf = (n: number) => anyTransaction(n, ['x'], 7).anyOf.at(-1)!.value.map(([, , value]) => value)
+    const valuesOf = (n: number) =>
+      anyTransaction(n, ['x'], 7)
+        .anyOf.at(-1)!
+        .value.map(([, , value]) => value)
     expect(new Set([...valuesOf(1), ...valuesOf(2)]).size).toBe(14)
   })
 
@@ -114,11 +121,17 @@ test('the explorer offers every option, and saves a run with a listed workload',
   expect(workload).toEqual({ operations: [[write], [read]], of: { clients: 2, operations: 2, workloads: 6 } })
 })
 
-test.each(['finally all have ended', 'eventually all have ended'])('%s names the option that a client waits with', (name) => {
-  const protocol = protocolWith({ workload: [[{ anyOf: [read, stop] }]], faults: { crash: 1, restart: 0 } })
-  const search = searchOf(protocol, propertiesFor(1).filter((property) => property.name === name))
-  search.run()
-  const { why, workload } = search.counterexample(name, { modelFile: null })
-  expect(workload!.operations).toEqual([[stop]])
-  expect(why).toContain('In this workload, client1 invokes stop next, and waits for primary to take it.')
-})
+test.each(['finally all have ended', 'eventually all have ended'])(
+  '%s names the option that a client waits with',
+  (name) => {
+    const protocol = protocolWith({ workload: [[{ anyOf: [read, stop] }]], faults: { crash: 1, restart: 0 } })
+    const search = searchOf(
+      protocol,
+      propertiesFor(1).filter((property) => property.name === name),
+    )
+    search.run()
+    const { why, workload } = search.counterexample(name, { modelFile: null })
+    expect(workload!.operations).toEqual([[stop]])
+    expect(why).toContain('In this workload, client1 invokes stop next, and waits for primary to take it.')
+  },
+)

@@ -232,7 +232,9 @@ function rejectUnlessValid({ verdict, cause, reason = '' }: PropertyVerdict): Re
 
 /** One `sometimes` per operation exposes a vacuous remedy: a system that refuses every read never returns a stale one. */
 function buildProgressGuards({ cluster: { clients } }: System): AnyProperty[] {
-  const operations = clients.flat().flatMap(({ options }) => options.filter(({ f }, i) => options.findIndex((each) => each.f === f) === i))
+  const operations = clients
+    .flat()
+    .flatMap(({ options }) => options.filter(({ f }, i) => options.findIndex((each) => each.f === f) === i))
   return operations.map(({ id, f, client, position }) =>
     sometimes<AnyView>(`${f} ${id} succeeds`, ({ history }) => {
       // After an `info`, a client continues as process + number of clients. Histories list `info` events last.

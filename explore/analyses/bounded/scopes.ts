@@ -183,10 +183,7 @@ class ScopeProver {
   /** A lower bound can violate a `finally` by itself, as when a client may no longer give up. Only the declared scope decides. */
   #confirm(property: AnyProperty, found: Trace): void {
     const judge = this.#judge
-    const replayed = replayEnabled(
-      judge.system,
-      scheduleOfTrace(found),
-    )
+    const replayed = replayEnabled(judge.system, scheduleOfTrace(found))
     const run = confirmViolation(replayed, property, judge)
     const options = { ...this.options, seed: null, run: null }
     const isStalled = run === undefined && isQuiescenceProperty(property) && endsInStall(replayed, property, judge)

@@ -203,10 +203,7 @@ class Searcher {
         let trace = isViolated || isStalled ? search.counterexample(name, this.options) : undefined
         let unshrunk: Run | undefined
         if (isViolated && trace!.lasso === undefined && search.isSymbolicRun(name)) {
-          const { run, stuckAt } = replayExactly(
-            this.#judge.system,
-            scheduleOfTrace(trace!),
-          )
+          const { run, stuckAt } = replayExactly(this.#judge.system, scheduleOfTrace(trace!))
           // The run out of a stall may exceed the bound on timeouts. Its trace says so, and is already shrunk.
           if (stuckAt === undefined) unshrunk = run
         }

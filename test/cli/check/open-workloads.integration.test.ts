@@ -44,7 +44,9 @@ test('a proof follows a script, and a witness has a listed workload', async () =
 test('symmetry, symbolic search and a resumed search agree', async () => {
   const cwd = projectWith(MODEL)
   const search = async (flags: string) => {
-    const { stdout, stderr } = await quickly(`exhaust ${MODEL} --config forwarding --workers 1 --json ${flags}`, { cwd })
+    const { stdout, stderr } = await quickly(`exhaust ${MODEL} --config forwarding --workers 1 --json ${flags}`, {
+      cwd,
+    })
     expect(stdout, stderr).not.toBe('')
     return JSON.parse(stdout) as { readonly verdict: string; readonly distinct: number }
   }
@@ -53,7 +55,10 @@ test('symmetry, symbolic search and a resumed search agree', async () => {
   expect(reduced.distinct).toBeLessThan(plain.distinct)
   expect(await search('--search symbolic')).toMatchObject({ verdict: 'valid', distinct: plain.distinct })
   expect((await search('--reductions all --checkpoint saved --states 200')).verdict).toBe('unknown')
-  expect(await search('--reductions all --checkpoint saved --resume')).toMatchObject({ verdict: 'valid', distinct: reduced.distinct })
+  expect(await search('--reductions all --checkpoint saved --resume')).toMatchObject({
+    verdict: 'valid',
+    distinct: reduced.distinct,
+  })
 })
 
 test('merged shards find the violation', async () => {
@@ -65,7 +70,9 @@ test('merged shards find the violation', async () => {
 })
 
 test('generated scenarios keep an entry whole', async () => {
-  const varied = await quickly(`check ${MODEL} --config forwarding --vary --scenarios 12 ${SMALL}`, { cwd: projectWith(MODEL) })
+  const varied = await quickly(`check ${MODEL} --config forwarding --vary --scenarios 12 ${SMALL}`, {
+    cwd: projectWith(MODEL),
+  })
   expect(varied.code, varied.stdout + varied.stderr).toBe(0)
 })
 
@@ -81,8 +88,16 @@ export const checks = suite(store, propertiesOf(quorumStore))
 `
 
 test.each([
-  ['in its configuration', 'configs: { mine: { ...mine, clients } }', /config\.clients\[0\]\[0\]: expected one operation/],
-  ['in place of its clients', 'configs: { mine }, workload: () => clients', /expected the workload to be config\.clients/],
+  [
+    'in its configuration',
+    'configs: { mine: { ...mine, clients } }',
+    /config\.clients\[0\]\[0\]: expected one operation/,
+  ],
+  [
+    'in place of its clients',
+    'configs: { mine }, workload: () => clients',
+    /expected the workload to be config\.clients/,
+  ],
 ])('a suite that reads its operations refuses anyOf %s', async (_, changes, message) => {
   const cwd = projectWithFiles({})
   writeFileSync(join(cwd, 'model.js'), withShippedProperties(changes))
@@ -92,7 +107,16 @@ test.each([
 })
 
 test('a shipped suite refuses anyOf in --config', async () => {
-  const clients = [[{ anyOf: [{ f: 'read', key: 'x' }, { f: 'write', key: 'x', value: 1 }] }]]
+  const clients = [
+    [
+      {
+        anyOf: [
+          { f: 'read', key: 'x' },
+          { f: 'write', key: 'x', value: 1 },
+        ],
+      },
+    ],
+  ]
   const { code, stdout, stderr } = await quickly(['check', 'quorum-store', '--config', JSON.stringify({ clients })])
   expect(code).not.toBe(0)
   expect(stdout + stderr).toContain('anyOf')
@@ -139,12 +163,16 @@ test.each([
 ])('the variant %s is compared with its base in the workload of each violation', async (name, exitCode, says) => {
   const cwd = projectWith(MODEL)
   writeFileSync(join(cwd, 'variants.ts'), VARIANTS)
-  const { code, stdout, stderr } = await quickly(`check variants.ts/${name} --config local --expected ${SMALL}`, { cwd })
+  const { code, stdout, stderr } = await quickly(`check variants.ts/${name} --config local --expected ${SMALL}`, {
+    cwd,
+  })
   expect(code, stdout + stderr).toBe(exitCode)
   expect(stdout).toContain(says)
 })
 
 test('mutate compares the outcomes of a surviving mutant', { tags: ['long'] }, async () => {
-  const { stdout, stderr } = await quickly(`mutate ${MODEL} --config forwarding --workers 1`, { cwd: projectWith(MODEL) })
+  const { stdout, stderr } = await quickly(`mutate ${MODEL} --config forwarding --workers 1`, {
+    cwd: projectWith(MODEL),
+  })
   expect(stdout, stderr).toMatch(/\d+ mutants/)
 })

@@ -25,13 +25,24 @@ const backup = role({
   init: () => Node(),
   invoke: {
     read: (state, { id, from }, { config }) =>
-      next(state, from === 'backup' && config.allowsLocalReads ? complete(id, state.value) : send('primary', { type: 'read', id })),
+      next(
+        state,
+        from === 'backup' && config.allowsLocalReads
+          ? complete(id, state.value)
+          : send('primary', { type: 'read', id }),
+      ),
     write: (state, { id, value }) => next(state.set('value', value), send('primary', { type: 'write', id, value })),
   },
 })
 
 const any = (value: number) =>
-  ({ anyOf: [{ f: 'read', from: 'primary' }, { f: 'read', from: 'backup' }, { f: 'write', value }] }) as const
+  ({
+    anyOf: [
+      { f: 'read', from: 'primary' },
+      { f: 'read', from: 'backup' },
+      { f: 'write', value },
+    ],
+  }) as const
 
 const openRegister = protocol({
   name: 'open-register',

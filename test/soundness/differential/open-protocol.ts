@@ -33,7 +33,11 @@ const primary = role({
   invoke: {
     write: (state, { id, value }) => next(state, send('cache', { type: 'copy', id, value })),
     spin: (state, { id }) =>
-      next(state.set('isSpinning', true), complete(id), ...(state.isSpinning ? [] : [send('primary', { type: 'ping' })])),
+      next(
+        state.set('isSpinning', true),
+        complete(id),
+        ...(state.isSpinning ? [] : [send('primary', { type: 'ping' })]),
+      ),
     stop: (state, { id }) => next(Primary(), complete(id, state.isSpinning)),
   },
   receive: {

@@ -75,7 +75,10 @@ test.each(SCENARIOS)('an open workload is the union of its listed ones: %s', asy
     expect(namesWithEvidence(properties, result.properties), search).toEqual(namesWithEvidence(properties, union))
     for (const trace of result.traces) {
       const label = `${search}: ${trace.property.name}`
-      expect(listed.map(({ workload }) => workload), label).toContainEqual(trace.workload?.operations)
+      expect(
+        listed.map(({ workload }) => workload),
+        label,
+      ).toContainEqual(trace.workload?.operations)
       const { verdict } = await replay(JSON.parse(JSON.stringify(trace)), { suite: subject })
       expect(verdict, label).toBe(trace.verdict ?? 'invalid')
     }
