@@ -112,7 +112,7 @@ class Comparison {
   compareAllLevels(): void {
     const { definition } = this
     const { history, initial } = this.subject
-    const { levels, anomalies } = checkHistory(transactionEvents(history), 'all', { definition, initial })
+    const { levels, anomalies } = checkHistory(transactionEvents(history), 'all', { definition, ...(initial && { initial }) })
     for (const { level, verdict, result } of levels) {
       if (!this.expected.has(level)) continue
       this.#compare(level, verdict)
@@ -163,7 +163,7 @@ function coreOf({ transactions, others = [] }: IsolationEvidence): SmallHistory 
     end: part.completed ?? Number.POSITIVE_INFINITY,
     outcome: ({ committed: 'ok', aborted: 'fail', unknown: 'info' } as const)[part.status],
     steps: stepsOf(part).map(
-      ({ type, key, value }) => [{ read: 'r', write: 'w', append: 'append' }[type], key, value] as Step,
+      ({ type, key, value }) => [type === 'read' ? 'r' : type === 'write' ? 'w' : type, key, value] as Step,
     ),
   }))
 }
