@@ -24,6 +24,7 @@ import {
   operationsOfEdge,
 } from './evidence.js'
 import { findImpossibleValue, valueEffectsOf } from './impossible-values.js'
+import { initialValuesOf } from './initial-values.js'
 import { OrderGraph, type WeightedPath } from './order-graph.js'
 import {
   accessesOf,
@@ -54,7 +55,7 @@ export function findConflict<State>(
   if (unwritten !== undefined) return unwritten
   const accesses = accessesOf(specification, problem.operations)
   if (accesses === undefined) return findMissingElement(specification, problem)
-  const writers = writersOf(accesses, specification.initial as Value)
+  const writers = writersOf(accesses, initialValuesOf(specification, problem.operations))
   const early = accesses.map((_, i) => i).filter((i) => accesses[i]!.operation.invoked <= until)
   const seenBy = new Map<number, number>()
   const sources = valueSourcesOf(accesses, writers, early.slice(-OPERATIONS_MAX), seenBy)

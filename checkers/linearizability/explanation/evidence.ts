@@ -162,10 +162,11 @@ function textOf<State>(specification: SequentialSpecification<State>, operation:
 }
 
 export function stateText<State>(specification: SequentialSpecification<State>, state: State): string {
-  return (
-    tryExplaining(specification, () => specification.describeState?.(state)) ??
-    `the ${specification.name} holds ${showState(state)}`
-  )
+  const described = tryExplaining(specification, () => specification.describeState?.(state))
+  if (described !== undefined) return described
+  // A state with a cycle has no JSON form. It is not plain data, so the search has required a key for it.
+  const shown = tryExplaining(specification, () => showState(state)) ?? specification.stateKey?.(state)
+  return `the ${specification.name} holds ${shown}`
 }
 
 /** Formats plain data as a value, and other states by their own string form or else their fields. */

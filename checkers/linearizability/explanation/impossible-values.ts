@@ -7,6 +7,7 @@ import { type Operation, type Value, valueKey } from '../../history/index.js'
 import { callOf, type Problem } from '../search/index.js'
 import type { SequentialSpecification, ValueEffects } from '../specifications/index.js'
 import { type Conflict, operationNamer } from './evidence.js'
+import { initialValuesOf, isCollection } from './initial-values.js'
 
 export type ImpossibleValue = Exclude<Conflict, { readonly type: 'cycle' | 'missing' }>
 type NeverInserted = Exclude<ImpossibleValue, { type: 'taken-again' }>
@@ -32,6 +33,7 @@ interface ValueUses {
 
 /**
  * Finds the first operation to return an impossible value. For a register, the value must also not be written later.
+ * No value is known to be impossible if the initial ones are unknown.
  */
 export function findImpossibleValue<State>(
   specification: SequentialSpecification<State>,
@@ -51,8 +53,9 @@ export function findImpossibleValue<State>(
   }
   seen.sort((a, b) => a.operation.completed! - b.operation.completed!)
   const name = operationNamer(specification)
-  const { holds } = specification
-  const initialKeys = (holds ?? [specification.initial as Value]).map(valueKey)
+  const isRegister = !isCollection(specification)
+  const initialKeys = initialValuesOf(specification, operations)?.map(valueKey)
+  if (initialKeys === undefined) return undefined
   for (const { operation, traffic: effects } of seen) {
     for (const value of [...(effects.finds ?? []), ...(effects.takes ?? [])]) {
       const { puts, takes } = usesOf(value)
@@ -62,10 +65,10 @@ export function findImpossibleValue<State>(
       if (before.length + initially === 0) {
         const [late] = others
         // For a register, the two-operation cycle is the explanation.
-        if (late !== undefined && holds === undefined) continue
+        if (late !== undefined && isRegister) continue
         const attempt = failedPut(specification, all, value, operation.completed!)
         return {
-          type: holds === undefined ? 'never-written' : 'never-put-in',
+          type: isRegister ? 'never-written' : 'never-put-in',
           operation: name(operation),
           value,
           ...(attempt === undefined ? {} : { attempt: name(attempt) }),

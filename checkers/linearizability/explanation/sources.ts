@@ -29,23 +29,28 @@ export function accessesOf<State>(
   return accesses
 }
 
-export type Writers = ReadonlyMap<string, readonly number[]>
+export interface Writers {
+  readonly byValue: ReadonlyMap<string, readonly number[]>
+  /** If not, every value may be the initial one. */
+  readonly isInitialKnown: boolean
+}
+
 /** Maps each operation that certainly took effect to the writer that it read from, if that is certain. */
 export type ValueSources = ReadonlyMap<number, number | undefined>
 
-export function writersOf(accesses: readonly RegisterAccess[], initial: Value): Writers {
-  const writers = new Map<string, number[]>([[valueKey(initial), [INITIAL_WRITER]]])
+export function writersOf(accesses: readonly RegisterAccess[], initial: readonly Value[] | undefined): Writers {
+  const writers = new Map<string, number[]>(initial?.map((value) => [valueKey(value), [INITIAL_WRITER]]))
   for (const [i, { left }] of accesses.entries()) {
     if (left === undefined) continue
     const known = writers.get(valueKey(left))
     if (known) known.push(i)
     else writers.set(valueKey(left), [i])
   }
-  return writers
+  return { byValue: writers, isInitialKnown: initial !== undefined }
 }
 
-function writersFor(writers: Writers, value: Value, reader: number): readonly number[] {
-  return (writers.get(valueKey(value)) ?? []).filter((writer) => writer !== reader)
+function writersFor({ byValue }: Writers, value: Value, reader: number): readonly number[] {
+  return (byValue.get(valueKey(value)) ?? []).filter((writer) => writer !== reader)
 }
 
 /** @param seenBy receives a witness for each indeterminate operation that is shown to have taken effect */
@@ -73,6 +78,7 @@ export function valueSourcesOf(
 function sourceOf(accesses: readonly RegisterAccess[], writers: Writers, reader: number): number | undefined {
   const { operation, found } = accesses[reader]!
   if (found === undefined) return undefined
+  if (!writers.isInitialKnown && !isReplaced(accesses, INITIAL_WRITER, operation)) return undefined
   const all = writersFor(writers, found, reader)
   if (all.length === 1) return all[0]
   const possible = all.filter((i) => i === INITIAL_WRITER || !precedes(operation, accesses[i]!.operation))
