@@ -97,7 +97,8 @@ type Kind = Exclude<Pattern['kind'], 'set' | 'log'>
 
 /**
  * First ignores indeterminate removals. If the result is illegal, retries with those removals taking every value that
- * no other operation removed. A history that is legal only in the second pass is left to the search.
+ * no other operation removed. The second pass allows too much, so a history that is legal only there is left to the
+ * search, unless it is that of a queue, whose order has been replayed.
  */
 function legalityOf(columns: OperationColumns, kind: Kind): Legality | undefined {
   if (kind === 'register') return judgeRegister(columns)
@@ -107,13 +108,13 @@ function legalityOf(columns: OperationColumns, kind: Kind): Legality | undefined
   const unfinished = role.findIndex((what, i) => i < count && what === REMOVE && !isEnded[i])
   if (unfinished === -1) return strict
   const lenient = judgeCollection(columns, kind, first[unfinished]!)
-  return lenient?.isLegal ? undefined : lenient
+  return lenient?.isLegal && kind !== 'queue' ? undefined : lenient
 }
 
 function judgeCollection(columns: OperationColumns, kind: Kind, absent: number): Legality | undefined {
   const uses = usesOf(columns, absent)
   if (uses === undefined || 'isLegal' in uses) return uses
-  if (kind === 'queue') return judgeQueue(uses)
+  if (kind === 'queue') return judgeQueue(columns, uses)
   if (kind === 'stack') return judgeStack(uses)
   const sign = kind === 'greatest-first' ? 1 : -1
   return judgePriorityQueue(uses, (id) => sign * Number(columns.valueAt(id)))

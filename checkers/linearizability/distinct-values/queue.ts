@@ -1,140 +1,153 @@
 /**
  * Linearizability of queues with distinct values.
  *
- * Value `a` must be ahead of `b` if `a` was enqueued before `b`, or a dequeue or peek of `a` ended before a dequeue or
- * peek of `b` began. Spans are first narrowed: while one value is certainly at the front, no other can be. A
- * linearization then exists if and only if no two values must each be ahead of the other.
- * Source: the pairs are those of Henzinger, Sezgin & Vafeiadis, "Aspect-oriented linearizability proofs" (2013),
- * section 4; peeks, and the narrowing that they need, are ours.
+ * Value `a` must be ahead of `b` if an operation on `a` ended before the enqueue of `b` began, or if a dequeue or peek of
+ * `a` ended before a dequeue or peek of `b` began. A cycle of that relation refutes the history. Otherwise any
+ * topological order of the values yields a linearization, which is built and replayed.
+ * Source: the relation is that of Henzinger, Sezgin & Vafeiadis, "Aspect-oriented linearizability proofs" (2013),
+ * section 4; peeks and the construction of the order are ours.
  */
-import { illegalWithSuspects, LEGAL, type Legality } from './columns.js'
+import { type Groups, groupItems } from '../../../kernel/base/integers/index.js'
+import { INSERT, illegalWithSuspects, LEGAL, type Legality, NIL, type OperationColumns, PEEK } from './columns.js'
+import { isQueueOrder } from './replay.js'
 import type { ValueSpans } from './uses.js'
 
-/** O(operations). */
-export function judgeQueue(uses: ValueSpans): Legality {
-  const { values, isObserved } = uses
-  const fronts = frontsOf(uses)
-  const certain = certainFronts(uses, fronts)
-  if ('isLegal' in certain) return certain
-  const clash = narrow(uses, fronts, certain)
-  if (clash) return clash
-  for (let id = 0; id < values; id += 1) if (isObserved[id]) edges(fronts, id)
-  return findContradiction(uses, fronts)
+const NONE = -1
+
+/**
+ * Returns `undefined` if the order fails its replay. That is expected only if the spans let more values leave the
+ * queue unobserved than the indeterminate dequeues can take in time. O(operations).
+ */
+export function judgeQueue(columns: OperationColumns, uses: ValueSpans): Legality | undefined {
+  const entries = entriesOf(columns, uses)
+  const sorted = sortEntries(entries, columns.end)
+  if ('cycle' in sorted) return illegalWithSuspects(sorted.cycle)
+  return isQueueOrder(columns, orderOperations(columns, entries, sorted.order)) ? LEGAL : undefined
 }
 
-/** The spans in which each value is at the front: its removal and its peeks. */
-interface FrontSpans {
-  readonly first: Int32Array
-  readonly last: Int32Array
-  readonly owner: Int32Array
-  readonly from: Int32Array
-  readonly to: Int32Array
-  /** The spans of value `id` are at indices [`begins[id]`, `begins[id + 1]`). */
-  readonly begins: Int32Array
+/**
+ * What passes through the queue: the values under their ids, and then one entry for each empty result. Such an entry
+ * enters and leaves in a slot in which no value is certainly present. It separates the values that can have left by
+ * then from those that can enter later, so it is never part of a cycle.
+ */
+interface Entries {
+  /** The operations of each entry, in invocation order. A value that need never have entered has none. */
+  readonly operations: Groups
+  /** The slots in which the entry can enter the queue. */
+  readonly enterFirst: Int32Array
+  readonly enterLast: Int32Array
+  /** The last slot in which it can reach the front. */
+  readonly frontLast: Int32Array
+  /** The first slot in which it can leave. */
+  readonly leaveFirst: Int32Array
 }
 
-function frontsOf({
-  values,
-  isObserved,
-  removeFirst,
-  removeLast,
-  peekValue,
-  peekFirst,
-  peekLast,
-}: ValueSpans): FrontSpans {
-  const begins = new Int32Array(values + 1)
-  for (let id = 0; id < values; id += 1) begins[id + 1] = isObserved[id]!
-  for (const id of peekValue) begins[id + 1]! += 1
-  for (let id = 0; id < values; id += 1) begins[id + 1]! += begins[id]!
-  const total = begins[values]!
-  const fronts: FrontSpans = {
-    first: new Int32Array(total),
-    last: new Int32Array(total),
-    owner: new Int32Array(total),
-    from: new Int32Array(values),
-    to: new Int32Array(values),
-    begins,
+function entriesOf({ count, value, isEnded, last }: OperationColumns, uses: ValueSpans): Entries {
+  const { values, isObserved, peekValue, peekLast, lastEmptySlot } = uses
+  const empties: number[] = []
+  for (let i = 0; i < count; i += 1) if (value[i] === NIL && isEnded[i]) empties.push(i)
+  const size = values + empties.length
+  const withEmpties = (slots: Int32Array): Int32Array => {
+    const all = new Int32Array(size)
+    all.set(slots)
+    for (let k = 0; k < empties.length; k += 1) all[values + k] = lastEmptySlot[last[empties[k]!]!]!
+    return all
   }
-  const next = begins.slice()
-  const put = (id: number, first: number, last: number) => {
-    const at = next[id]!
-    next[id] = at + 1
-    fronts.first[at] = first
-    fronts.last[at] = last
-    fronts.owner[at] = id
+  const frontLast = withEmpties(uses.removeLast)
+  for (let k = 0; k < peekValue.length; k += 1)
+    frontLast[peekValue[k]!] = Math.min(frontLast[peekValue[k]!]!, peekLast[k]!)
+  return {
+    operations: groupItems(size, (put) => {
+      for (let i = 0; i < count; i += 1) if (value[i] !== NIL && isObserved[value[i]!]) put(value[i]!, i)
+      for (let k = 0; k < empties.length; k += 1) put(values + k, empties[k]!)
+    }),
+    enterFirst: withEmpties(uses.insertFirst),
+    enterLast: withEmpties(uses.insertLast),
+    frontLast,
+    leaveFirst: withEmpties(uses.removeFirst),
   }
-  for (let id = 0; id < values; id += 1) if (isObserved[id]) put(id, removeFirst[id]!, removeLast[id]!)
-  for (let i = 0; i < peekValue.length; i += 1) put(peekValue[i]!, peekFirst[i]!, peekLast[i]!)
-  for (let id = 0; id < values; id += 1) if (isObserved[id]) edges(fronts, id)
-  return fronts
 }
 
-function edges({ first, last, from, to, begins }: FrontSpans, id: number): void {
-  let [least, greatest] = [Number.MAX_SAFE_INTEGER, -1]
-  for (let at = begins[id]!; at < begins[id + 1]!; at += 1) {
-    if (last[at]! < least) least = last[at]!
-    if (first[at]! > greatest) greatest = first[at]!
+/**
+ * Sorts the entries topologically, without listing the edges. If any remaining entry must be ahead of another, then so
+ * must the one that has to enter first, or one of the two that have to reach the front first. Following those three
+ * therefore leads to an entry that can go next, or around a cycle.
+ */
+function sortEntries(
+  { operations: { start }, enterFirst, enterLast, frontLast, leaveFirst }: Entries,
+  end: number,
+): { readonly order: Int32Array } | { readonly cycle: readonly number[] } {
+  const sortedBy = (slots: Int32Array): Int32Array =>
+    groupItems(end + 1, (put) => {
+      for (let entry = 0; entry < slots.length; entry += 1)
+        if (start[entry + 1]! > start[entry]!) put(slots[entry]!, entry)
+    }).items
+  const [byEnter, byFront] = [sortedBy(enterLast), sortedBy(frontLast)]
+  const order = new Int32Array(byEnter.length)
+  const isPlaced = new Uint8Array(enterLast.length)
+  const skipPlaced = (sorted: Int32Array, from: number): number => {
+    let at = from
+    while (at < sorted.length && isPlaced[sorted[at]!]) at += 1
+    return at
   }
-  from[id] = least
-  to[id] = greatest
-}
-
-/** For each slot, the latest value that is certainly at the front from an earlier slot. */
-function certainFronts({ values, isObserved, end }: ValueSpans, { from, to }: FrontSpans): Int32Array | Legality {
-  const starting = new Int32Array(end + 1).fill(-1)
-  for (let id = 0; id < values; id += 1) {
-    if (!isObserved[id] || from[id]! >= to[id]!) continue
-    if (starting[from[id]!] !== -1) return illegalWithSuspects([starting[from[id]!]!, id])
-    starting[from[id]!] = id
+  let [enterAt, frontAt, secondAt] = [0, 0, 0]
+  const aheadOf = (entry: number): number => {
+    if (enterLast[byEnter[enterAt]!]! < enterFirst[entry]!) return byEnter[enterAt]!
+    const rivalAt = entry === byFront[frontAt] ? secondAt : frontAt
+    return rivalAt < byFront.length && frontLast[byFront[rivalAt]!]! < leaveFirst[entry]! ? byFront[rivalAt]! : NONE
   }
-  let latest = -1
-  for (let slot = 0; slot <= end; slot += 1) {
-    const id = starting[slot]!
-    starting[slot] = latest
-    if (id === -1) continue
-    if (latest !== -1 && slot < to[latest]!) return illegalWithSuspects([latest, id])
-    latest = id
-  }
-  return starting
-}
-
-/** Trims spans where another value is at the front, using the bounds from before this pass. */
-function narrow({ values }: ValueSpans, fronts: FrontSpans, certain: Int32Array): Legality | undefined {
-  const { first, last, owner } = fronts
-  const [from, to] = [fronts.from.slice(), fronts.to.slice()]
-  const total = fronts.begins[values]!
-  for (let at = 0; at < total; at += 1) {
-    const atFirst = certain[first[at]!]!
-    if (atFirst !== -1 && atFirst !== owner[at] && first[at]! < to[atFirst]!) {
-      if (last[at]! < to[atFirst]!) return illegalWithSuspects([atFirst, owner[at]!])
-      first[at] = to[atFirst]!
+  for (let placed = 0; placed < order.length; placed += 1) {
+    enterAt = skipPlaced(byEnter, enterAt)
+    frontAt = skipPlaced(byFront, frontAt)
+    secondAt = skipPlaced(byFront, Math.max(secondAt, frontAt + 1))
+    // Starting here places a value that nobody saw leave only when it is in the way, which saves indeterminate dequeues.
+    let entry = byFront[frontAt]!
+    for (let steps = 0, ahead = aheadOf(entry); ahead !== NONE; steps += 1, ahead = aheadOf(entry)) {
+      if (steps === 2) return { cycle: [...new Set([entry, ahead, aheadOf(ahead)])] }
+      entry = ahead
     }
-    const atLast = certain[last[at]!]!
-    if (atLast !== -1 && atLast !== owner[at] && last[at]! < to[atLast]!) last[at] = from[atLast]!
+    order[placed] = entry
+    isPlaced[entry] = 1
   }
-  return undefined
+  return { order }
 }
 
-/** Finds two values that must each be ahead of the other. */
-function findContradiction(
-  { values, isObserved, insertFirst, insertLast, end }: ValueSpans,
-  { from, to }: FrontSpans,
-): Legality {
-  /** For each slot, the value that leaves the front last among those enqueued by then. */
-  const latest = new Int32Array(end + 1).fill(-1)
-  for (let id = 0; id < values; id += 1) {
-    if (!isObserved[id]) continue
-    const slot = Math.min(insertLast[id]!, from[id]!)
-    if (latest[slot] === -1 || to[id]! > to[latest[slot]!]!) latest[slot] = id
+/**
+ * Gives each operation the earliest slot that the order of the entries allows, and sorts by slot. A value without an
+ * observed dequeue gets the next indeterminate one, while any is left.
+ */
+function orderOperations(columns: OperationColumns, entries: Entries, order: Int32Array): Int32Array {
+  const { count, role, value, first, isEnded, end } = columns
+  const { operations, enterFirst, leaveFirst } = entries
+  const indeterminate: number[] = []
+  for (let i = count - 1; i >= 0; i -= 1) if (role[i] !== INSERT && !isEnded[i]) indeterminate.push(i)
+  // The sort is stable, so operations in one slot keep the order in which they are scheduled here.
+  const [scheduled, slots] = [new Int32Array(count), new Int32Array(count)]
+  let length = 0
+  const schedule = (operation: number, slot: number): void => {
+    scheduled[length] = operation
+    slots[length++] = slot
   }
-  for (let slot = 1; slot <= end; slot += 1) {
-    const before = latest[slot - 1]!
-    if (latest[slot] === -1 || (before !== -1 && to[before]! > to[latest[slot]!]!)) latest[slot] = before
+  let [entered, left] = [0, 0]
+  for (const entry of order) {
+    const [from, to] = [operations.start[entry]!, operations.start[entry + 1]!]
+    entered = Math.max(entered, enterFirst[entry]!)
+    const atFront = Math.max(left, entered)
+    left = Math.max(atFront, leaveFirst[entry]!)
+    for (let at = from; at < to; at += 1)
+      if (role[operations.items[at]!] === INSERT) schedule(operations.items[at]!, entered)
+    let leaving: number | undefined
+    for (let at = from; at < to; at += 1) {
+      const i = operations.items[at]!
+      if (role[i] === PEEK && value[i] !== NIL) schedule(i, Math.max(atFront, first[i]!))
+      else if (role[i] !== INSERT) leaving = i
+    }
+    leaving ??= indeterminate.pop()
+    if (leaving === undefined) continue
+    left = Math.max(left, first[leaving]!)
+    schedule(leaving, left)
   }
-  for (let id = 0; id < values; id += 1) {
-    if (!isObserved[id]) continue
-    const ahead = insertFirst[id] === 0 ? -1 : latest[insertFirst[id]! - 1]!
-    if (ahead !== -1 && from[id]! < to[ahead]!) return illegalWithSuspects([ahead, id])
-  }
-  return LEGAL
+  return groupItems(end + 1, (put) => {
+    for (let at = 0; at < length; at += 1) put(slots[at]!, scheduled[at]!)
+  }).items
 }

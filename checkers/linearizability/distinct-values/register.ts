@@ -10,8 +10,9 @@
  * Our extension: an indeterminate write lasts forever if its value was read, and is dropped otherwise.
  */
 import { INSERT, illegalWithSuspects, LEGAL, type Legality, NIL, type OperationColumns } from './columns.js'
+import { isRegisterOrder } from './replay.js'
 
-/** Returns `undefined` if a value is written twice or the initial value is written. O(operations). */
+/** Returns `undefined` if a value is written twice, the initial value is written, or the replay fails. O(operations). */
 export function judgeRegister(columns: OperationColumns): Legality | undefined {
   const { count, role, value, first, last, isEnded, end, initial } = columns
   // Reserve an extra id for nil.
@@ -55,7 +56,47 @@ export function judgeRegister(columns: OperationColumns): Legality | undefined {
     }
   }
   const both = findOverlappingZones(forward, start, stop)
-  return both ? blame(both) : LEGAL
+  if (both) return blame(both)
+  return isRegisterOrder(columns, orderOfClusters(columns, start, stop)) ? LEGAL : undefined
+}
+
+/**
+ * Orders the clusters by the midpoints of their zones, each with its write first. Cluster `a` must precede `b` if
+ * `start[a] < stop[b]`. The converse is then false in a legal history, so `stop[a] <= start[b]`, and `a` has the smaller sum.
+ */
+function orderOfClusters(
+  { count, role, value, end }: OperationColumns,
+  start: Int32Array,
+  stop: Int32Array,
+): Int32Array {
+  const nil = start.length - 1
+  // Linked lists sort in fewer passes than `groupItems`, which matters because the verdict itself takes so few.
+  const writes = new Int32Array(start.length).fill(-1)
+  const [firstRead, nextRead] = [new Int32Array(start.length).fill(-1), new Int32Array(count)]
+  for (let i = count - 1; i >= 0; i -= 1) {
+    const id = value[i] === NIL ? nil : value[i]!
+    if (role[i] === INSERT) writes[id] = i
+    else {
+      nextRead[i] = firstRead[id]!
+      firstRead[id] = i
+    }
+  }
+  const [firstWithSum, nextWithSum] = [new Int32Array(2 * end + 1).fill(-1), new Int32Array(start.length)]
+  for (let id = 0; id <= nil; id += 1) {
+    if (start[id] === -1) continue
+    const sum = start[id]! + stop[id]!
+    nextWithSum[id] = firstWithSum[sum]!
+    firstWithSum[sum] = id
+  }
+  const order = new Int32Array(count)
+  let length = 0
+  for (let sum = 0; sum < firstWithSum.length; sum += 1) {
+    for (let id = firstWithSum[sum]!; id !== -1; id = nextWithSum[id]!) {
+      if (writes[id] !== -1) order[length++] = writes[id]!
+      for (let read = firstRead[id]!; read !== -1; read = nextRead[read]!) order[length++] = read
+    }
+  }
+  return order.subarray(0, length)
 }
 
 /** Finds two values with overlapping forward zones, or a backward zone inside a forward zone. */

@@ -21,6 +21,8 @@ export interface ValueSpans {
   readonly peekValue: Int32Array
   readonly peekFirst: Int32Array
   readonly peekLast: Int32Array
+  /** For each slot, the last one at or before it in which no value is certainly present. */
+  readonly lastEmptySlot: Int32Array
   readonly end: number
 }
 
@@ -67,6 +69,7 @@ export function usesOf(columns: OperationColumns, absent: number): ValueSpans | 
     peekValue: new Int32Array(peeks.map((i) => value[i]!)),
     peekFirst: new Int32Array(peeks.map((i) => first[i]!)),
     peekLast: new Int32Array(peeks.map((i) => last[i]!)),
+    lastEmptySlot: new Int32Array(end + 1),
     end,
   }
   for (let id = 0; id < values; id += 1) {
@@ -100,7 +103,7 @@ export function usesOf(columns: OperationColumns, absent: number): ValueSpans | 
   return checkEmptyResults(columns, uses) ?? uses
 }
 
-/** Checks that each operation with an empty result has a slot in which no value is certainly present. */
+/** Fills `lastEmptySlot`, and checks that each operation with an empty result has such a slot. */
 function checkEmptyResults(
   { count, role, value, first, last, isEnded, end }: OperationColumns,
   uses: ValueSpans,
@@ -111,18 +114,17 @@ function checkEmptyResults(
     change[uses.from[id]! + 1]! += 1
     change[uses.to[id]!]! -= 1
   }
-  /** For each slot, the last uncovered slot at or before it. */
-  const bare = new Int32Array(end + 1)
+  const { lastEmptySlot } = uses
   let covers = 0
   let latest = -1
   for (let slot = 0; slot <= end; slot += 1) {
     covers += change[slot]!
     if (covers === 0) latest = slot
-    bare[slot] = latest
+    lastEmptySlot[slot] = latest
   }
   for (let i = 0; i < count; i += 1) {
     if (role[i] === INSERT || !isEnded[i] || value[i] !== NIL) continue
-    if (bare[last[i]!]! < first[i]!) return illegalWithSuspects([])
+    if (lastEmptySlot[last[i]!]! < first[i]!) return illegalWithSuspects([])
   }
   return undefined
 }
