@@ -169,7 +169,7 @@ export interface SequentialSpecification<State = Value> {
   readonly asRecorded?: boolean
   /** Names the operation of a timed JSON record that has only an `Input`, for example from a numeric code in it. */
   operationName?(input: Value): string | undefined
-  /** For collections whose operations define `traffic`: the initial values. */
+  /** For collections whose operations define `traffic`: the initial values. Optional if `initial` is plainly empty, as `[]` is. */
   readonly holds?: readonly Value[]
   /**
    * Partitions a history into independent objects, each starting at `initial`; `step` sees only one part's state. This
@@ -181,6 +181,7 @@ export interface SequentialSpecification<State = Value> {
   /**
    * Speeds up the search. Given all operations of an object, returns a function that replaces a call with an unknown outcome by
    * one that `step` accepts in fewer states, or drops it. The replacement must not change the verdict for these operations.
+   * It may rely on real time, so the search for sequential consistency does not use it.
    */
   narrowUnfinished?(operations: readonly Operation[]): (call: Call) => Call | undefined
   /**

@@ -41,7 +41,16 @@ import {
   Search,
 } from './search/index.js'
 import { expectSpecification, patternOf, type SequentialSpecification } from './specifications/index.js'
-import { Searcher, searchForEvidence, stateAfter, type Turn, type TurnLog, type TurnResult } from './turns.js'
+import {
+  firstTurnBudget,
+  Searcher,
+  searchForEvidence,
+  searchUntil,
+  stateAfter,
+  type Turn,
+  type TurnLog,
+  type TurnResult,
+} from './turns.js'
 
 /** Minimum number of events for the columnar path, which produces no linearization. */
 const COLUMNAR_EVENTS_MIN = 10_000
@@ -52,7 +61,8 @@ const COLUMNAR_EVENTS_MIN = 10_000
  * `valid` includes a linearization of each object. `invalid` includes the longest partial linearizations and, if one
  * exists, a small contradiction. `unknown` means that a limit was reached before any object was found illegal. The
  * default limit is 2,000,000 configurations in total plus four per operation, and a large state counts as several. The
- * result names the deciding algorithm.
+ * result names the deciding algorithm. An order that the search finds is replayed against the specification, and the
+ * verdict is `unknown` if that fails.
  *
  * Registers, sets, logs, queues, stacks and priority queues with distinct values take O(n log n); for long histories
  * the linearization is then omitted. Other histories need a search that is exponential in the number of concurrent
@@ -181,6 +191,7 @@ function beginJudgement<State>(
     const outcome = yield* judgeInRounds(specification, partition, searcher, limits)
     if (outcome.type === 'legal') return valid(judged, outcome)
     if (outcome.type === 'undecided') return unknown(outcome, passiveAdvice(specification))
+    if (outcome.type === 'unconfirmed') return { verdict: 'unknown', reason: outcome.reason } as const
     onViolation?.('linearizable')
     return invalidResult(specification, partition.event, illegal(judged, outcome), shouldStop)
   })()
@@ -286,10 +297,9 @@ function orderOf<State>(
 function searchedOrder<State>(
   specification: SequentialSpecification<State>,
   problem: Problem<State>,
-): readonly number[] | undefined {
-  const search = new Search(problem)
-  const outcome = searchForEvidence(search, problem)
-  const fast = outcome === 'illegal' ? judgeDistinctValues(specification, problem) : undefined
+): Int32Array | undefined {
+  const searched = searchUntil(new Search(problem), firstTurnBudget(problem.operations.length))
+  const fast = searched.type === 'illegal' ? judgeDistinctValues(specification, problem) : undefined
   if (fast) throw disagreement(fast)
-  return outcome === 'legal' ? search.solution : undefined
+  return searched.type === 'legal' ? searched.placed : undefined
 }

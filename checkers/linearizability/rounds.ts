@@ -40,7 +40,13 @@ export interface Undecided {
   readonly total: number
 }
 
-export type RoundsOutcome = Legal | RefutedObject | Undecided
+/** No object was refuted, and the order that was found for one failed its replay. */
+interface Unconfirmed {
+  readonly type: 'unconfirmed'
+  readonly reason: string
+}
+
+export type RoundsOutcome = Legal | RefutedObject | Undecided | Unconfirmed
 
 /** Yields rounds of turns and receives their results in the same order. Results not yet available may be missing. */
 export type Rounds<Result> = Generator<readonly Turn[], Result, readonly (TurnResult | undefined)[]>
@@ -95,6 +101,7 @@ class RoundScheduler {
   readonly #spent = new Map<number, number>()
   #legal = 0
   #lost: string[] = []
+  #unconfirmed: Unconfirmed | undefined
 
   constructor(
     readonly partition: ObjectPartition,
@@ -119,7 +126,10 @@ class RoundScheduler {
     if (searched.type === 'illegal') return { type: 'illegal', objectIndex, longest: searched.longest }
     this.left -= searched.cost - spent
     if (searched.type === 'unfinished') this.#spent.set(objectIndex, searched.cost)
-    else {
+    else if (searched.type === 'unconfirmed') {
+      this.#spent.delete(objectIndex)
+      this.#unconfirmed ??= { type: 'unconfirmed', reason: searched.reason }
+    } else {
       this.#spent.delete(objectIndex)
       this.noteAlgorithm('search')
       // An order found in the first turn is cheap to recompute.
@@ -141,6 +151,7 @@ class RoundScheduler {
   }
 
   end(): RoundsOutcome {
+    if (this.#unconfirmed) return this.#unconfirmed
     if (this.#spent.size > 0) return this.#undecided(`after ${this.budget} configurations`)
     if (this.#lost.length > 0) return this.#undecided(`early (${this.#lost[0]})`)
     const { observes } = this

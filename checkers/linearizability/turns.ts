@@ -4,7 +4,15 @@
  */
 
 import type { Orders } from './explanation/index.js'
-import { Interrupted, type ObjectPartition, type Problem, problemOfObject, Search } from './search/index.js'
+import {
+  describeOrderFlaw,
+  findLinearizationFlaw,
+  Interrupted,
+  type ObjectPartition,
+  type Problem,
+  problemOfObject,
+  Search,
+} from './search/index.js'
 import type { SequentialSpecification } from './specifications/index.js'
 
 /** A request to start or resume an object's search until its total cost reaches `target`. */
@@ -16,8 +24,10 @@ export interface Turn {
 
 /** The result of a turn. It is plain data, because it may cross threads. */
 export type TurnResult =
-  /** `placed` holds the operation indices in linearization order. */
+  /** `placed` holds the operation indices in linearization order. The order has been replayed. */
   | { readonly type: 'legal'; readonly cost: number; readonly placed: Int32Array }
+  /** The search found an order that failed its replay. */
+  | { readonly type: 'unconfirmed'; readonly cost: number; readonly reason: string }
   /** `longest` is absent if the search pruned branches. */
   | { readonly type: 'illegal'; readonly cost: number; readonly longest?: Orders }
   | { readonly type: 'unfinished'; readonly cost: number }
@@ -33,7 +43,7 @@ function loggedResult(log: TurnLog | undefined, { objectIndex, target }: Omit<Tu
   const results = log?.get(objectIndex)
   if (results === undefined) return undefined
   const hasEnded = (result: TurnResult) =>
-    (result.type === 'legal' || result.type === 'illegal') && result.cost < target
+    (result.type === 'legal' || result.type === 'illegal' || result.type === 'unconfirmed') && result.cost < target
   return results.get(target) ?? [...results.values()].find(hasEnded)
 }
 
@@ -49,12 +59,18 @@ export function searchUntil<State>(search: Search<State>, target: number): TurnR
   try {
     const type = search.run(target - search.cost)
     const { cost } = search
-    if (type === 'legal') return { type, cost, placed: Int32Array.from(search.solution) }
+    if (type === 'legal') return confirm(search)
     return type !== 'illegal' || search.hasGivenUp ? { type, cost } : { type, cost, longest: search.longest }
   } catch (error) {
     if (error instanceof Interrupted) return { type: 'interrupted' }
     throw error
   }
+}
+
+function confirm<State>({ problem, solution, cost }: Search<State>): TurnResult {
+  const flaw = findLinearizationFlaw(problem, solution)
+  if (flaw === undefined) return { type: 'legal', cost, placed: Int32Array.from(solution) }
+  return { type: 'unconfirmed', cost, reason: describeOrderFlaw(problem.specification, flaw) }
 }
 
 /** Runs a search that is only for evidence, with a small budget. */

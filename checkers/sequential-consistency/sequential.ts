@@ -21,10 +21,11 @@ import {
   stateText,
   withCore,
 } from '../linearizability/explanation/index.js'
-import { Interrupted, type Problem, problemsOf, Search } from '../linearizability/search/index.js'
+import { describeOrderFlaw, Interrupted, type Problem, problemsOf, Search } from '../linearizability/search/index.js'
 import type { SequentialSpecification } from '../linearizability/specifications/index.js'
 import { expectSpecification } from '../linearizability/specifications/index.js'
 import { type CheckResult, type HistoryChecker, judgingWholeHistories, type ReportingLimits } from '../verdict.js'
+import { findSequentialFlaw } from './replay.js'
 import { SequentialSearch } from './search.js'
 
 const CONFIGURATIONS_DEFAULT = 2_000_000
@@ -36,7 +37,8 @@ const FAST_PATH_BASE = 1_024
 /**
  * Checks histories against a sequential specification, preserving program order but ignoring real time.
  *
- * `valid` includes a witness order. `invalid` includes the longest legal prefixes and an invalid subhistory.
+ * `valid` includes a witness order, which has been replayed against the specification. `invalid` includes the longest
+ * legal prefixes and an invalid subhistory.
  * Exponential in the number of processes, and NP-complete even with unique values (Gibbons & Korach, "Testing shared
  * memories", 1997).
  */
@@ -60,16 +62,19 @@ function check<State>(
   const operations = pairOperations(history)
   const shouldStop = limits.shouldStop ?? (() => false)
   const budget = limits.configurations ?? CONFIGURATIONS_DEFAULT
-  const problems = problemsOf(specification, operations, shouldStop)
+  const narrowed = problemsOf(specification, operations, shouldStop)
   try {
-    const order = tryLinearize(problems)
-    if (order) return valid(specification, problems, order)
+    const order = tryLinearize(narrowed)
+    if (order) return confirm(specification, narrowed, order)
+    // Narrowing may rely on real time: etcd drops a compaction that began too late to explain a refusal.
+    const { narrowUnfinished, ...unnarrowed } = specification
+    const problems = narrowUnfinished ? problemsOf(unnarrowed, operations, shouldStop) : narrowed
     const search = new SequentialSearch(problems)
     const outcome = search.run(budget)
-    if (outcome === 'legal') return valid(specification, problems, search.placed)
+    if (outcome === 'legal') return confirm(specification, problems, search.placed)
     if (outcome !== 'illegal') return unknown(`after ${budget} configurations`)
     limits.onViolation?.('sequential')
-    return invalid(specification, history, problems, search.longest, shouldStop)
+    return invalid(narrowUnfinished ? unnarrowed : specification, history, problems, search.longest, shouldStop)
   } catch (error) {
     if (error instanceof Interrupted) return unknown('when told to stop')
     throw error
@@ -99,11 +104,14 @@ function tryLinearize<State>(problems: readonly Problem<State>[]): readonly Oper
   return order.map(({ index }) => index)
 }
 
-function valid<State>(
+/** @throws Interrupted if the caller requests a stop during the replay */
+function confirm<State>(
   specification: SequentialSpecification<State>,
   problems: readonly Problem<State>[],
   order: readonly OperationIndex[],
 ): CheckResult<LinearizabilityEvidence> {
+  const flaw = findSequentialFlaw(problems, order)
+  if (flaw) return { verdict: 'unknown', reason: describeOrderFlaw(specification, flaw) }
   const name = operationNamer(specification)
   const states = problems.map(({ transitions }) => transitions.initial)
   for (const { object, at } of order) {

@@ -4,6 +4,7 @@ import type { Call, OperationSpecification, SequentialSpecification } from '../s
 import { Transitions } from './transitions.js'
 
 export interface Problem<State> {
+  readonly specification: SequentialSpecification<State>
   /** The object's key. Absent if the specification does not partition or the operations have no key. */
   readonly key?: Value
   readonly all: readonly Operation[]
@@ -50,7 +51,17 @@ export function problemOf<State>(
     grows.push(rules.grows === true)
     if (isRequired && observesState(rules, call)) observations += 1
   }
-  const problem: Draft<State> = { all, operations, calls, required, eager, grows, transitions, observations }
+  const problem: Draft<State> = {
+    specification,
+    all,
+    operations,
+    calls,
+    required,
+    eager,
+    grows,
+    transitions,
+    observations,
+  }
   if (key !== undefined) problem.key = key
   return problem
 }

@@ -74,7 +74,7 @@ export class Search<State> {
    * illegal, and stops at one that lacks only a single operation.
    */
   constructor(
-    private readonly problem: Problem<State>,
+    readonly problem: Problem<State>,
     private readonly goal: 'verdict' | 'longest' = 'verdict',
   ) {
     this.n = problem.operations.length
@@ -89,7 +89,7 @@ export class Search<State> {
     return (this.visited?.size ?? 0) + this.problem.transitions.weight
   }
 
-  /** After `legal`: the operations in an order that the specification accepts. */
+  /** After `legal`: the order that was found. It proves a pass only once it has been replayed (`replay.ts`). */
   get solution(): readonly number[] {
     return this.trail
   }
