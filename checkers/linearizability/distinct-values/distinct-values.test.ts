@@ -1,14 +1,17 @@
 import { describe, expect, test } from 'vitest'
 import { tries } from '../../../test/thorough.js'
-import { type History, type HistoryEvent, pairOperations } from '../../history/index.js'
+import { type History, type HistoryEvent, type Operation, pairOperations } from '../../history/index.js'
+import { TestRandom } from '../../testing/random.js'
 import type { NotLinearizableEvidence } from '../explanation/evidence.js'
 import { linearizable } from '../linearizable.js'
 import { problemsOf } from '../search/partition.js'
+import { problemOf } from '../search/problem.js'
 import { Search } from '../search/search.js'
 import { specifications } from '../specifications/named.js'
 import { disagreement } from '../testing/disagreement.js'
 import { Histories } from '../testing/histories.js'
 import { referenceObjects } from '../testing/objects.js'
+import { historyOf, type TimedOutcome } from '../testing/small-histories.js'
 import { specificationFor } from '../testing/specification-for.js'
 import { judgeDistinctValues } from './judge.js'
 
@@ -32,6 +35,8 @@ describe.each(objects)('$name with distinct values', (naive) => {
         const [problem] = problemsOf(specification, pairOperations(history), () => false)
         const fast = judgeDistinctValues(specification, problem!)
         if (fast === undefined) {
+          // A register has no removals, so only a failed replay could leave it undecided.
+          if (naive.name === 'register') throw disagreement(history, 'a verdict', 'a failed replay')
           counts.undecided += 1
           continue
         }
@@ -52,6 +57,51 @@ describe.each(objects)('$name with distinct values', (naive) => {
     // Indeterminate removals leave a small share of histories to the search.
     expect(counts.undecided / samples).toBeLessThan(0.1)
   })
+})
+
+/** Two to five values with plausible results and arbitrary spans. Some dequeues and enqueues are indeterminate. */
+function queueWithArbitrarySpans(random: TestRandom): History {
+  const operations: TimedOutcome[] = []
+  const width = 4 + random.below(20)
+  const add = (f: string, value: number | null, first: number, type: 'ok' | 'info' = 'ok'): void => {
+    const outcome = { f, type, input: f === 'enqueue' ? value : null, output: type === 'ok' ? value : null }
+    operations.push({ outcome, first, last: first + random.below(width), process: operations.length })
+  }
+  for (let value = 2 + random.below(4); value > 0; value -= 1) {
+    let at = random.below(30)
+    add('enqueue', value, at, random.chance(0.1) ? 'info' : 'ok')
+    for (let peeks = random.below(3); peeks > 0; peeks -= 1) {
+      at += random.below(10)
+      add('peek', value, at)
+    }
+    if (random.chance(0.9)) add('dequeue', value, at + random.below(10), random.chance(0.15) ? 'info' : 'ok')
+  }
+  while (random.chance(0.3)) add(random.pick(['peek', 'dequeue']), null, random.below(60))
+  return historyOf(operations)
+}
+
+test('the order of a queue agrees with the search on arbitrary spans, and its suspects suffice for a refutation', () => {
+  const specification = specifications.queue()
+  const random = new TestRandom('spans')
+  const searched = (operations: readonly Operation[]) =>
+    new Search(problemOf(specification, undefined, operations, () => false)).run(1_000_000)
+  const counts = { legal: 0, illegal: 0, undecided: 0 }
+  for (let i = 0; i < samples; i += 1) {
+    const history = queueWithArbitrarySpans(random)
+    const problem = problemOf(specification, undefined, pairOperations(history), () => false)
+    const indeterminate = problem.operations.filter(({ f, status }) => f === 'dequeue' && status !== 'ok')
+    const fast = judgeDistinctValues(specification, problem)
+    if (fast === undefined && indeterminate.length === 0) throw disagreement(history, 'a verdict', 'a failed replay')
+    const got = fast === undefined ? 'undecided' : fast.isLegal ? 'legal' : 'illegal'
+    counts[got] += 1
+    if (fast === undefined) continue
+    if (got !== searched(problem.operations)) throw disagreement(history, searched(problem.operations), got)
+    const suspects = [...fast.suspects.map((at) => problem.operations[at]!), ...indeterminate]
+    if (fast.suspects.length > 0 && searched(suspects.sort((a, b) => a.index - b.index)) !== 'illegal')
+      throw disagreement(history, 'suspects without a linearization', fast.suspects)
+  }
+  expect(Math.min(counts.legal, counts.illegal) / samples).toBeGreaterThan(0.2)
+  expect(counts.undecided / samples).toBeLessThan(0.05)
 })
 
 function events(lines: readonly string[]): History {
@@ -99,6 +149,13 @@ describe('decides histories that are too hard for the search:', () => {
     const { among, operations, core } = result.evidence as NotLinearizableEvidence
     expect([among, operations]).toEqual([core.history.filter(({ type }) => type === 'invoke').length, 604])
     expect(checker.explain?.(result.evidence!)[0]).toContain(`of ${among} operations can be put in order`)
+  })
+
+  test('a queue in which an indeterminate dequeue took a value', () => {
+    const lost = crowd(300, 'enqueue', 'dequeue').map((line) => (line === '7 ok dequeue 7' ? '7 info dequeue' : line))
+    const history = events([...lost, '0 invoke dequeue', '0 ok dequeue'])
+    const result = linearizable(specifications.queue()).check(history, limits)
+    expect(result).toMatchObject({ verdict: 'valid', algorithm: 'queue order' })
   })
 
   test('a register', () => {

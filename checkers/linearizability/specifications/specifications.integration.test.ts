@@ -19,7 +19,7 @@ const samples = Number(process.env.FAULTLINE_HISTORIES ?? tries(1_000, 100_000))
 const specificationsTried = referenceObjects.map(({ name }) => specificationFor(name).name)
 
 test('every specification is covered by a reference test', () => {
-  // etcd.test.ts has the reference for etcd.
+  // The random histories of etcd are in etcd.integration.test.ts.
   expect([...new Set(specificationsTried), 'etcd'].sort()).toEqual([...specificationNames].sort())
 })
 

@@ -3,7 +3,7 @@
  * operations in every order, pairs events itself and does no memoisation.
  */
 import type { History, HistoryEvent, Value } from '../../history/index.js'
-import { ANY, type ReferenceObject, type TestCall } from './objects.js'
+import { ANY, type ObjectDefinition, type TestCall } from './objects.js'
 
 export type Level = 'linearizable' | 'sequential'
 
@@ -17,25 +17,30 @@ interface PairedOperation {
 }
 
 /** Whether any valid order exists. Exponential, and practical up to about seven operations. */
-export function holds(history: History, reference: ReferenceObject, level: Level = 'linearizable'): boolean {
+export function holds(history: History, reference: ObjectDefinition, level: Level = 'linearizable'): boolean {
   return hasOrder(pairEvents(history), reference, level)
 }
 
 /** Whether an order, given as invocation positions, is valid and includes every required operation. */
-export function accepts(history: History, reference: ReferenceObject, order: readonly number[], level: Level): boolean {
+export function accepts(
+  history: History,
+  reference: ObjectDefinition,
+  order: readonly number[],
+  level: Level,
+): boolean {
   const calls = order.map((position) => history[position]!)
   return remainingAfter(history, reference, calls, level)?.every(({ isCertain }) => !isCertain) === true
 }
 
 /** Whether these calls can take effect in this order, ignoring the remaining operations. */
-export function isLegalPrefix(history: History, reference: ReferenceObject, calls: History, level: Level): boolean {
+export function isLegalPrefix(history: History, reference: ObjectDefinition, calls: History, level: Level): boolean {
   return remainingAfter(history, reference, calls, level) !== undefined
 }
 
 /** The operations that remain after these calls, or `undefined` if the order is invalid. */
 function remainingAfter(
   history: History,
-  reference: ReferenceObject,
+  reference: ObjectDefinition,
   calls: History,
   level: Level,
 ): readonly PairedOperation[] | undefined {
@@ -52,7 +57,7 @@ function remainingAfter(
 }
 
 /** The length of the longest partial linearization, which need not include every required operation. */
-export function longest(history: History, reference: ReferenceObject, level: Level): number {
+export function longest(history: History, reference: ObjectDefinition, level: Level): number {
   const all = pairEvents(history).filter(
     ({ call, isCertain }) => isCertain || !/^(read|get|peek|contains)$/.test(call.f),
   )
@@ -98,7 +103,7 @@ function pairEvents(history: History): readonly PairedOperation[] {
 }
 
 /** Sets of operations are bit masks: operation `i` is bit `2 ** i`. */
-function hasOrder(all: readonly PairedOperation[], reference: ReferenceObject, level: Level): boolean {
+function hasOrder(all: readonly PairedOperation[], reference: ObjectDefinition, level: Level): boolean {
   const setOf = (isIn: (seen: PairedOperation) => boolean) =>
     all.reduce((set, seen, i) => (isIn(seen) ? set | (1 << i) : set), 0)
   const certain = setOf(({ isCertain }) => isCertain)
@@ -127,7 +132,7 @@ function isBefore(a: PairedOperation, b: PairedOperation, level: Level): boolean
 function apply(
   { invocation, end }: PairedOperation,
   state: unknown,
-  reference: ReferenceObject,
+  reference: ObjectDefinition,
 ): [unknown] | undefined {
   const { f } = invocation
   const answer = reference.answer(state, invocation)

@@ -33,6 +33,9 @@ export interface ReferenceObject<S = unknown> {
 
 const pick = <T>(chance: RandomChoices, items: readonly T[]): T => items[chance.below(items.length)]!
 
+/** What the definitions need of an object. */
+export type ObjectDefinition = Omit<ReferenceObject, 'randomCall'>
+
 const eraseState = <S>(reference: ReferenceObject<S>): ReferenceObject => reference as ReferenceObject
 
 const register = eraseState<Value>({
@@ -160,6 +163,9 @@ const collection = (name: string, [insert, remove]: [string, string], front: (va
 const queue = collection('queue', ['enqueue', 'dequeue'], (values) => values[0]!)
 const stack = collection('stack', ['push', 'pop'], (values) => values.at(-1)!)
 const priorityQueue = collection('priority-queue', ['insert', 'poll'], (values) => Math.max(...(values as number[])))
+export const leastFirstQueue = collection('priority-queue', ['insert', 'poll'], (values) =>
+  Math.min(...(values as number[])),
+)
 
 const randomLockCall = (chance: RandomChoices) => ({ f: pick(chance, ['acquire', 'release']), input: null })
 
