@@ -4,7 +4,7 @@ import { List } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import { latenciesOf } from '../../explore/analyses/cap/latency.js'
 import { stepperOf } from '../../explore/analyses/stepper/index.js'
-import { searchOf } from '../../explore/exhaustive/index.js'
+import { type Checkpoint, searchOf } from '../../explore/exhaustive/index.js'
 import { activityOf } from '../../explore/judging/coverage/activity.js'
 import { fairnessFlaw } from '../../explore/liveness/graph/labels.js'
 import { schedules } from '../../explore/walks/schedules.js'
@@ -117,7 +117,7 @@ test('the explorer offers every option, and saves a run with a listed workload',
   const setting = { variant: null, config: 'only', property: null }
   const offered = await stepper.outcomes(setting, [], 0)
   expect(new Set(offered.map(({ words }) => words)).size).toBe(5)
-  const { workload } = parseTrace(await stepper.trace(setting, WRITE_THEN_READ))
+  const { workload } = parseTrace(await stepper.trace(setting, WRITE_THEN_READ), 'saved.json')
   expect(workload).toEqual({ operations: [[write], [read]], of: { clients: 2, operations: 2, workloads: 6 } })
 })
 
@@ -135,3 +135,16 @@ test.each(['finally all have ended', 'eventually all have ended'])(
     expect(why).toContain('In this workload, client1 invokes stop next, and waits for primary to take it.')
   },
 )
+
+test('a search resumes from a checkpoint with the same result', () => {
+  const [protocol, properties] = [protocolWith({ ...OPEN, faults: { crash: 1, restart: 1 } }), propertiesFor(2).slice(1, 2)]
+  const taken: Checkpoint[] = []
+  const offer = (take: () => Checkpoint): void => {
+    taken.push(take())
+  }
+  const { distinct, generated } = searchOf(protocol, properties, { checkpoints: { offer } }).run()
+  const last = taken[Math.floor(taken.length / 2)]
+  const resumed = searchOf(protocol, properties, { checkpoints: { offer: () => {}, last } }).run()
+  expect(resumed.resumed!.states).toBeGreaterThan(1)
+  expect(resumed).toMatchObject({ distinct, generated, end: 'complete' })
+})

@@ -41,7 +41,7 @@ test('a proof follows a script, and a witness has a listed workload', async () =
   expect(savedTraceIn(cwd, 'faultline-traces').trace.workload!.operations[1]).toEqual([{ f: 'write', value: 3 }])
 })
 
-test('symmetry, symbolic search and a resumed search agree', async () => {
+test('symmetry and symbolic search agree with the plain search', async () => {
   const cwd = projectWith(MODEL)
   const search = async (flags: string) => {
     const { stdout, stderr } = await quickly(`exhaust ${MODEL} --config forwarding --workers 1 --json ${flags}`, {
@@ -54,11 +54,6 @@ test('symmetry, symbolic search and a resumed search agree', async () => {
   expect([reduced.verdict, plain.verdict]).toEqual(['valid', 'valid'])
   expect(reduced.distinct).toBeLessThan(plain.distinct)
   expect(await search('--search symbolic')).toMatchObject({ verdict: 'valid', distinct: plain.distinct })
-  expect((await search('--reductions all --checkpoint saved --states 200')).verdict).toBe('unknown')
-  expect(await search('--reductions all --checkpoint saved --resume')).toMatchObject({
-    verdict: 'valid',
-    distinct: reduced.distinct,
-  })
 })
 
 test('merged shards find the violation', async () => {
