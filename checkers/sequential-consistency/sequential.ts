@@ -6,9 +6,9 @@
  */
 
 import { withDoubts } from '../doubts/index.js'
+import { explainViolation } from '../explain-violation.js'
 import { type History, type Operation, pairOperations } from '../history/index.js'
 import {
-  coreOf,
   explainLinearizability,
   type LinearizabilityEvidence,
   type LinearizableEvidence,
@@ -74,7 +74,11 @@ function check<State>(
     if (outcome === 'legal') return confirm(specification, problems, search.placed)
     if (outcome !== 'illegal') return unknown(`after ${budget} configurations`)
     limits.onViolation?.('sequential')
-    return invalid(narrowUnfinished ? unnarrowed : specification, history, problems, search.longest, shouldStop)
+    const reason = `no order of the operations agrees with both each process's own order and the ${specification.name}`
+    return explainViolation(reason, () => {
+      const evidence = evidenceOfViolation(narrowUnfinished ? unnarrowed : specification, history, problems, search.longest, shouldStop)
+      return { verdict: 'invalid', reason, evidence, algorithm: 'search' }
+    })
   } catch (error) {
     if (error instanceof Interrupted) return unknown('when told to stop')
     throw error
@@ -149,13 +153,13 @@ function statesText<State>(
   return texts.length === 0 ? stateText(specification, specification.initial) : texts.join(', ')
 }
 
-function invalid<State>(
+function evidenceOfViolation<State>(
   specification: SequentialSpecification<State>,
   history: History,
   problems: readonly Problem<State>[],
   longest: readonly (readonly OperationIndex[])[],
   shouldStop: () => boolean,
-): CheckResult<LinearizabilityEvidence> {
+): NotLinearizableEvidence {
   const operations = problems.flatMap((problem) => problem.operations).sort((a, b) => a.index - b.index)
   const isIllegal = (candidate: readonly Operation[], budget: number) => {
     const search = new SequentialSearch(problemsOf(specification, candidate, () => false))
@@ -167,7 +171,7 @@ function invalid<State>(
     open: (placed: readonly OperationIndex[]) => nextOfEach(problems, placed),
     describe: (states: readonly number[]) => statesText(specification, problems, states),
   }
-  const evidence: NotLinearizableEvidence = withCore(
+  return withCore(
     {
       type: 'not-sequentially-consistent',
       specification: specification.name,
@@ -180,14 +184,12 @@ function invalid<State>(
         true,
       ),
     },
-    () =>
-      coreOf(
-        (position) => history[position]!,
-        reduceToCore(operations, { specification, isIllegal, isTimed: false, suspects: [], shouldStop }),
-      ),
+    {
+      event: (position) => history[position]!,
+      all: operations,
+      shrink: () => reduceToCore(operations, { specification, isIllegal, isTimed: false, suspects: [], shouldStop }),
+    },
   )
-  const reason = `no order of the operations agrees with both each process's own order and the ${specification.name}`
-  return { verdict: 'invalid', reason, evidence, algorithm: 'search' }
 }
 
 function nextOfEach<State>(

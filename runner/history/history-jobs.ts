@@ -2,6 +2,7 @@
 
 import type { Operation, Value } from '../../checkers/history/index.js'
 import type { TurnResult } from '../../checkers/linearizability/index.js'
+import { explainOrElse } from '../../kernel/base/index.js'
 import type { JobHandler } from '../workers/executor.js'
 import type { HistoryFlags } from './flags.js'
 import { judgeHistoryFile, withoutWitnessOrders } from './judge.js'
@@ -49,10 +50,13 @@ export const handleHistoryJob: JobHandler = async (job, context) => {
   // Build the page data here, so that the history itself need not be copied to another thread.
   const answerOf = (judged: JudgedFile): FileOutcome => {
     rememberSecretsInHistory(judged, flags)
-    return {
-      ...(flags.json ? judged.outcome : withoutWitnessOrders(judged.outcome)),
-      ...(page && { page: page.pageFileOf({ ...judged, files: flags.files ?? 1 }) }),
-    }
+    const outcome = flags.json ? judged.outcome : withoutWitnessOrders(judged.outcome)
+    if (page === undefined) return outcome
+    return explainOrElse<FileOutcome>(
+      'the drawing of the page',
+      () => ({ ...outcome, page: page.pageFileOf({ ...judged, files: flags.files ?? 1 }) }),
+      (warning) => ({ ...outcome, notes: [...(outcome.notes ?? []), warning] }),
+    )
   }
   const onProgress = (partial: JudgedFile): void => context.onProgress(answerOf(partial))
   return answerOf(await judgeHistoryFile({ source, flags, shouldStop: context.shouldStop, onRead, onProgress }))

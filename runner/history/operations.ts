@@ -13,9 +13,10 @@ import {
 } from '../../checkers/index.js'
 import { checkedRecording, findIgnoredResults, type ReportingLimits, withoutDoubts } from '../../checkers/internal.js'
 import { judgementOfTable } from '../../checkers/linearizability/index.js'
+import { explainOrElse } from '../../kernel/base/index.js'
 import { isModelFile } from '../loading/model-specifier.js'
 import { isTooLarge, unknownName } from '../platform/errors.js'
-import { type CheckerAndSpecification, historyCore } from './core.js'
+import { type CheckerAndSpecification, type HistoryCore, historyCore } from './core.js'
 import type { HistoryFlags } from './flags.js'
 import { parseInitial } from './initial-flag.js'
 import { searchKeyPart } from './key-part.js'
@@ -47,11 +48,7 @@ export async function judgeOperations(
   if (!('verdict' in result)) return { ...partialJudgement(check), ...result }
   if (ignored.failure !== undefined)
     return { checker: check, model: judge.model, operations, result: { verdict: 'unknown', reason: ignored.failure } }
-  const { evidence } = result
-  const core =
-    result.verdict === 'invalid' && evidence !== undefined && 'core' in evidence
-      ? historyCore(recorded, evidence, judge, shouldStop)
-      : undefined
+  const { core, warning } = drawCore(recorded, result, judge, shouldStop)
   const notes = [...(flags.nil === undefined ? nilReadNotes(recorded, judge.headerDefaults) : []), ...ignored.notes]
   return {
     checker: check,
@@ -59,9 +56,23 @@ export async function judgeOperations(
     operations,
     result,
     judge,
-    notes,
+    notes: warning === undefined ? notes : [...notes, warning],
     ...(core === undefined ? {} : { core }),
   }
+}
+
+function drawCore(
+  recorded: RecordedHistory,
+  { verdict, evidence }: CheckResult<LinearizabilityEvidence>,
+  judge: CheckerAndSpecification,
+  shouldStop: () => boolean,
+): { readonly core?: HistoryCore; readonly warning?: string | undefined } {
+  if (verdict !== 'invalid' || evidence === undefined || !('core' in evidence)) return {}
+  return explainOrElse<ReturnType<typeof drawCore>>(
+    'the diagram',
+    () => ({ core: historyCore(recorded, evidence, judge, shouldStop), warning: evidence.core.warning }),
+    (warning) => ({ warning }),
+  )
 }
 
 async function resultOf(

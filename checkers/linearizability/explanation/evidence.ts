@@ -116,6 +116,8 @@ export interface Core {
   readonly history: History
   /** For each event, its position in the whole history. */
   readonly positions: readonly number[]
+  /** @internal Set if shrinking failed, so that the core has all operations. */
+  readonly warning?: string
 }
 
 export interface NotLinearizableEvidence {

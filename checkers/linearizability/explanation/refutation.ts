@@ -1,4 +1,6 @@
 /** Builds the evidence for an illegal object. */
+import { explainOrElse } from '../../../kernel/base/index.js'
+import { explainViolation } from '../../explain-violation.js'
 import { type HistoryEvent, type Operation, showValue } from '../../history/index.js'
 import type { CheckResult } from '../../verdict.js'
 import type { DistinctValuesVerdict } from '../distinct-values/index.js'
@@ -23,9 +25,24 @@ export interface IllegalObject<State> {
 export function invalidResult<State>(
   specification: SequentialSpecification<State>,
   event: (position: number) => HistoryEvent,
-  { problem, longest, fast, total = problem.all.length }: IllegalObject<State>,
+  illegal: IllegalObject<State>,
   shouldStop: () => boolean = () => false,
 ): CheckResult<LinearizabilityEvidence> {
+  const { problem, fast } = illegal
+  const object = problem.key === undefined ? '' : ` of key ${showValue(problem.key)}`
+  const reason = `no order of the operations${object} agrees with both real time and the ${specification.name}`
+  return explainViolation(reason, () => {
+    const evidence = evidenceOf(specification, event, illegal, shouldStop)
+    return { verdict: 'invalid', reason, evidence, algorithm: fast?.algorithm ?? 'search' }
+  })
+}
+
+function evidenceOf<State>(
+  specification: SequentialSpecification<State>,
+  event: (position: number) => HistoryEvent,
+  { problem, longest, fast, total = problem.all.length }: IllegalObject<State>,
+  shouldStop: () => boolean,
+): NotLinearizableEvidence {
   const suspects = (fast?.suspects ?? []).map((i) => problem.operations[i]!)
   let minimal: readonly Operation[] | undefined
   const core = () => {
@@ -42,7 +59,7 @@ export function invalidResult<State>(
   const conflict = tryExplaining(specification, () =>
     findConflict(specification, longestOrders.problem, endOf(longestOrders)),
   )
-  const evidence: NotLinearizableEvidence = withCore(
+  return withCore(
     {
       type: 'not-linearizable',
       specification: specification.name,
@@ -58,16 +75,26 @@ export function invalidResult<State>(
         ? { areLongest: false }
         : {}),
     },
-    () => coreOf(event, core()),
+    { event, all: problem.operations, shrink: core },
   )
-  const object = problem.key === undefined ? '' : ` of key ${showValue(problem.key)}`
-  const reason = `no order of the operations${object} agrees with both real time and the ${specification.name}`
-  return { verdict: 'invalid', reason, evidence, algorithm: fast?.algorithm ?? 'search' }
 }
 
-/** Adds the core as a property that is computed when it is first read. */
-export function withCore<E extends object>(evidence: E, compute: () => Core): E & { readonly core: Core } {
-  return withLazyProperty(evidence, 'core', compute)
+interface CoreSource {
+  readonly event: (position: number) => HistoryEvent
+  /** The operations that have no legal order. */
+  readonly all: readonly Operation[]
+  readonly shrink: () => readonly Operation[]
+}
+
+/** Adds the core as a property that is computed when it is first read. If shrinking fails, it has all operations. */
+export function withCore<E extends object>(evidence: E, { event, all, shrink }: CoreSource): E & { readonly core: Core } {
+  return withLazyProperty(evidence, 'core', () =>
+    explainOrElse<Core>(
+      'a smaller core',
+      () => coreOf(event, shrink()),
+      (warning) => ({ ...coreOf(event, all), warning }),
+    ),
+  )
 }
 
 /** Adds a property that is computed when it is first read; copies and JSON have it like any other. */
