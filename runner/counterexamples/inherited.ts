@@ -1,4 +1,7 @@
-/** Settles inherited expectations once the verdicts are known: they permit the base's violations, and require none. */
+/**
+ * Settles inherited expectations once the verdicts are known. They permit the base's violations, and require none,
+ * except that what the base rules out must stay impossible.
+ */
 import type { PropertyVerdict } from '../../explore/index.js'
 import {
   acceptsConfig,
@@ -9,7 +12,12 @@ import { getOrInsert } from '../../kernel/base/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { isShipped, predicateOf, protocolName } from '../../kernel/index.js'
 import type { AnyProperty, Suite } from '../../properties/index.js'
-import { expectedReason, hasStrictExpectation, requiredOutcome } from '../../properties/internal.js'
+import {
+  expectedReason,
+  hasStrictExpectation,
+  isViolationAGuarantee,
+  requiredOutcome,
+} from '../../properties/internal.js'
 import {
   baseOfProperty,
   hasSameCode,
@@ -102,7 +110,9 @@ function inheritedExpectation(
 ): InheritedExpectation | undefined {
   const base = excusingBase(target, name)
   if (base === undefined || verdict === 'unknown') return undefined
-  const declared = expectationAt(target, propertyNamed(target, name)!)
+  const property = propertyNamed(target, name)!
+  if (verdict === 'valid' && isViolationAGuarantee(property)) return undefined
+  const declared = expectationAt(target, property)
   const because = expectedReason(declared)
   const common = { from: protocolName(base.protocol), ...(because !== undefined && { because }) }
   if (verdict === 'valid') return requiredOutcome(declared) === null ? undefined : { ...common, status: 'not-violated' }
