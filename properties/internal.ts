@@ -11,7 +11,6 @@ export {
   expectedReason,
   HOLDS,
   hasStrictExpectation,
-  isViolationAGuarantee,
   requiredOutcome,
 } from './kinds/expectation.js'
 export { adaptProperty, ofMachine, propertyFor, suiteOf } from './kinds/machine-protocol.js'

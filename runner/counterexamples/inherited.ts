@@ -12,16 +12,12 @@ import { getOrInsert } from '../../kernel/base/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { isShipped, predicateOf, protocolName } from '../../kernel/index.js'
 import type { AnyProperty, Suite } from '../../properties/index.js'
-import {
-  expectedReason,
-  hasStrictExpectation,
-  isViolationAGuarantee,
-  requiredOutcome,
-} from '../../properties/internal.js'
+import { expectedReason, hasStrictExpectation, requiredOutcome } from '../../properties/internal.js'
 import {
   baseOfProperty,
   hasSameCode,
   isInheritedByChangedCode,
+  isViolationAGuarantee,
   originalOfCopy,
   type PropertyBase,
 } from '../../properties/kinds/origin/index.js'

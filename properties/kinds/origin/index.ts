@@ -2,6 +2,7 @@
  * Records the protocol for which a property's expectations were written. A property that is taken from one suite into the
  * suite of another protocol keeps that origin, and its expectations are then inherited. So are those of an edited copy.
  */
+import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import type { AnyProtocol, ErasedRole } from '../../../kernel/index.js'
 import { noteAddedTimers } from '../../../kernel/internal.js'
 import type { AnyProperty } from '../property-types.js'
@@ -127,3 +128,9 @@ export function isInheritedByChangedCode(suite: Pick<Suite, 'protocol'>, propert
   const origin = inheritedFrom(suite, property)
   return origin !== undefined && !hasSameCode(origin, suite.protocol)
 }
+
+/**
+ * Whether an expected violation of the property rules something out, as that of a script or of a `sometimes` of the
+ * contract does. A variant must keep such a violation, whereas it may remove an anomaly.
+ */
+export const isViolationAGuarantee = (property: AnyProperty): boolean => isReachability(property) && !property.lemma
