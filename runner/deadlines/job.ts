@@ -2,10 +2,12 @@
 import { type DeadlineRequest, type PastDeadlines, searchPastDeadlines } from '../../explore/analyses/bounded/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import { isSafety } from '../../kernel/base/property-kinds/index.js'
-import { isShipped } from '../../kernel/index.js'
+import { isShipped, predicateOf } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
+import { needsComparison } from '../counterexamples/inherited.js'
 import { isUntouchedCopy } from '../loading/copies.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
+import { hasShippedExpectation } from '../loading/shipped-expectations.js'
 import { expected, type Target } from '../loading/targets.js'
 import { loadWireTarget, type WireTarget, wireTarget } from '../loading/wire-target.js'
 import { awaitJob, SHRINK_GRACE } from '../workers/deadline.js'
@@ -32,19 +34,23 @@ const STATES = { perProvedState: 2, min: 30_000, max: 500_000 }
 /** The steps of random runs with each later horizon: for each run of the check, and in all. */
 const STEPS = { perRun: 200, max: 40_000 }
 
-/**
- * Whether a violation beyond the horizon counts. It does not where an expectation may rest on the horizon, as those of the
- * shipped protocols do. A program has its horizon built in.
- */
-export function isJudgedPastHorizon(target: Target, property: AnyProperty): boolean {
-  const { protocol, caughtBy } = target
+/** Whether a violation beyond the horizon counts. A program has its horizon built in. */
+export async function isJudgedPastHorizon(target: Target, property: AnyProperty): Promise<boolean> {
+  const { suite, protocol, caughtBy } = target
   const { clock, runtime } = protocol.definition
-  if (clock === undefined || runtime !== undefined || isShipped(protocol) || !isSafety(property)) return false
+  if (clock === undefined || runtime !== undefined || !isSafety(property)) return false
+  if (isShipped(protocol) && isShipped(predicateOf(property))) return false
   if (caughtBy !== null) return property.name === caughtBy
-  const { expectation, refuted = {}, refutedBecause } = property
-  const isUnconditional = (expectation ?? refutedBecause) === undefined && Object.keys(refuted).length === 0
-  return isUnconditional && expected(target, property) === 'holds'
+  // The base is compared only within the horizon, and a shipped expectation may rest on the horizon.
+  if (needsComparison(target, property.name) || (await hasShippedExpectation(suite, property))) return false
+  return !isLimitedToHorizon(target, property)
 }
+
+/** `expectation: () => ({ type: 'holds' })` only repeats the default, and is the way to limit a property to the horizon. */
+const isLimitedToHorizon = (target: Target, property: AnyProperty): boolean =>
+  typeof property.expectation === 'function' &&
+  property.expectation.length === 0 &&
+  expected(target, property) === 'holds'
 
 interface DeclaredWork {
   readonly target: Target
@@ -65,7 +71,9 @@ export async function runPastDeadlines(
 ): Promise<PastDeadlines | undefined> {
   const hasPassed = ({ name }: AnyProperty): boolean =>
     verdicts.some((each) => each.name === name && each.verdict === 'valid')
-  const properties = target.properties.filter((each) => hasPassed(each) && isJudgedPastHorizon(target, each))
+  const properties: AnyProperty[] = []
+  for (const each of target.properties.filter(hasPassed))
+    if (await isJudgedPastHorizon(target, each)) properties.push(each)
   if (properties.length === 0 || deadlines?.length === 0 || stop.reason() !== undefined) return undefined
   // It is the shipped protocol under another name.
   if (isUntouchedCopy(target.suite, target.reference.file)) return undefined
@@ -75,6 +83,7 @@ export async function runPastDeadlines(
     states: Math.min(wanted, STATES.max, limits.states),
     steps: Math.min(STEPS.max, STEPS.perRun * limits.runs),
     seed,
+    searchesPast: properties.flatMap((each) => (each.lemma || expected(target, each) !== 'holds' ? each.name : [])),
   }
   const job = pool.run({ type: 'deadlines', target: wireTarget({ ...target, properties }, faults), request })
   const result = await awaitJob(pool, job, stop, SHRINK_GRACE)

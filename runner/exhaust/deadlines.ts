@@ -2,6 +2,7 @@
 import type { ExhaustVerdict } from '../../explore/exhaustive/index.js'
 import { breaksContract } from '../check/bail.js'
 import { summariseTarget } from '../check/target-outcome.js'
+import { settleExpectation } from '../counterexamples/inherited.js'
 import { runPastDeadlines } from '../deadlines/index.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
@@ -27,13 +28,13 @@ export async function withLaterHorizons(
   const properties = verdicts.map((verdict): ExhaustVerdict => {
     const late = found.violations.find(({ trace }) => trace.property.name === verdict.name)
     if (late === undefined) return verdict
-    const { probedStates: _, ...subject } = verdict
-    return {
+    const { probedStates: _probed, inherited: _inherited, ...subject } = verdict
+    return settleExpectation(target, {
       ...subject,
       verdict: 'invalid',
       length: late.trace.steps.length,
       ...(late.threw && { reason: late.threw }),
-    }
+    })
   })
   const traces = found.violations.map(({ trace }) => [trace.property.name, trace] as const)
   return {

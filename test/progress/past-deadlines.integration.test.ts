@@ -8,7 +8,7 @@ import { always, finallyHolds, suite } from '../../properties/index.js'
 import { formatTrace, parseTrace } from '../../traces/index.js'
 import { lastLineOf } from '../last-line.js'
 
-const { role, next, send, setTimer, cancelTimer, protocol } = vocabulary<{
+const { role, next, send, setTimer, cancelTimer, protocol, variant } = vocabulary<{
   role: 'queue' | 'worker'
   message: { type: 'job' } | { type: 'ack' }
   timer: 'lease'
@@ -101,9 +101,60 @@ describe('a bug beyond the horizon', () => {
     await expect(searched(jobs({ onRepeat }))).rejects.toThrow(/no second job.*past the deadline at tick 5/)
   })
 
-  test('does not count where an expectation may rest on the horizon', async () => {
+  test('does not count for a property that is limited to the horizon', async () => {
     const subject = jobs({ options: { expectation: () => ({ type: 'holds' }) } })
     expect(await searched(subject)).toMatchObject({ verdict: 'valid', proofLimits: { lastTick: 3, deadline: 5 } })
+  })
+})
+
+describe('an expectation concerns only its own configuration', () => {
+  const settings = { configs: { repaired: { isNaive: false }, naive: { isNaive: true } } }
+  const REPAIRED = { config: 'repaired', runs: 20, database: false }
+  const violated = { type: 'violated', because: 'the job is sent again' }
+  const resultsOf = async (subject: ReturnType<typeof jobs>) => {
+    const { targets } = await check(subject, REPAIRED)
+    const results = [targets[0]!, await searched(subject, { config: 'repaired' })]
+    return results.map(({ properties, asExpected }) => ({
+      verdicts: properties.map(({ verdict }) => verdict),
+      asExpected,
+    }))
+  }
+  const inBoth = (asExpected: boolean, ...verdicts: string[]) => Array(2).fill({ verdicts, asExpected })
+  const chargesOf = (options: object, more = {}) => {
+    const { protocol: model, properties } = jobs({ settings, options, ...more })
+    return suite(model as never, [properties[0]] as never)
+  }
+
+  test.each([
+    { refuted: { naive: violated.because } },
+    { refuted: ({ isNaive }: { isNaive: boolean }) => (isNaive ? violated.because : undefined) },
+    { expectation: { naive: violated } },
+    { expectation: ({ isNaive }: { isNaive: boolean }) => (isNaive ? violated : { type: 'holds' }) },
+  ])('so a late bug in another is found: %o', async (options) => {
+    expect(await resultsOf(chargesOf(options))).toEqual(inBoth(false, 'invalid'))
+  })
+
+  test('also in a variant that inherits it, and a correct repair passes', async () => {
+    const options = { refuted: { naive: violated.because } }
+    const { protocol: model, properties } = chargesOf(options)
+    const changed = variant(model as never, 'changed', { worker: { recover: (state: never) => next(state) } } as never)
+    expect(await resultsOf(suite(changed as never, properties as never))).toEqual(inBoth(false, 'invalid'))
+    expect(await resultsOf(chargesOf(options, { deduplicates: true }))).toEqual(inBoth(true, 'valid'))
+  })
+
+  test.each(['violated', 'may-be-violated'])('a late violation is found where it is declared as %s', async (type) => {
+    const subject = chargesOf({ expectation: { repaired: { ...violated, type } } })
+    expect(await resultsOf(subject)).toEqual(inBoth(true, 'invalid'))
+  })
+
+  test.each([
+    ['within', 2],
+    ['past', 5],
+  ])('a declared violation %s the horizon hides no later one', async (_, ticks) => {
+    const known = chargesOf({ refuted: { repaired: violated.because } }, { ticks })
+    const later = jobs({ chargesMax: 2 }).properties[0]!
+    const subject = suite(known.protocol as never, [...known.properties, { ...later, name: 'at most two' }] as never)
+    expect(await resultsOf(subject)).toEqual(inBoth(false, 'invalid', 'invalid'))
   })
 })
 

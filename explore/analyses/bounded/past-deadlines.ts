@@ -48,7 +48,7 @@ export interface LateViolation {
 
 /** Survives structured cloning. */
 export interface PastDeadlines {
-  /** In ascending order of their horizons. Only the last can have violations. */
+  /** In ascending order of their horizons. */
   readonly searches: readonly LaterSearch[]
   readonly violations: readonly LateViolation[]
 }
@@ -61,6 +61,8 @@ export interface DeadlineRequest {
   /** The steps of the random runs for each horizon whose states are too many. */
   readonly steps: number
   readonly seed: number
+  /** The names of the properties whose violation does not end the search for the others. */
+  readonly searchesPast: readonly string[]
 }
 
 interface DeadlineOptions extends DeadlineRequest {
@@ -80,6 +82,8 @@ interface Round extends LaterSearch {
   readonly violations: readonly LateViolation[]
 }
 
+const violatedNames = ({ violations }: Round): string[] => violations.map(({ trace }) => trace.property.name)
+
 /** `properties` are safety properties. Throws `ModelError` if a handler fails before any of them is violated. */
 export function searchPastDeadlines(
   protocol: AnyProtocol,
@@ -88,39 +92,51 @@ export function searchPastDeadlines(
   options: DeadlineOptions,
 ): PastDeadlines {
   const declared = buildCluster(protocol, given).clock!.horizon
-  const searcher = new LaterSearcher(protocol, properties, given, options)
+  const searcher = new LaterSearcher(protocol, given, options)
   const searches: LaterSearch[] = []
+  const violations: LateViolation[] = []
+  let open = properties
   let deadlines = options.deadlines ?? searcher.sample(declared, []).deadlines
   while (searches.length < RAISES_MAX && !options.shouldStop()) {
     const deadline = deadlines.findLast((tick) => tick - declared <= WAITED_TICKS_MAX)
     if (deadline === undefined) break
     // One tick more lets a timer fire late, which a test such as `now === until` does not survive.
-    const round = catchModelError(() => searcher.check(deadline + 1, searches.at(-1)?.isComplete !== false))
+    const round = catchModelError(() => searcher.check(deadline + 1, open, searches.at(-1)?.isComplete !== false))
     if (round instanceof ModelError) {
       round.message += `, in the search past the deadline at tick ${deadline}`
       throw round
     }
-    const { violations, ...search } = round
+    const { violations: found, ...search } = round
     searches.push(search)
-    if (violations.length > 0) return { searches, violations }
+    violations.push(...found)
+    const violated = violatedNames(round)
+    open = open.filter(({ name }) => !violated.includes(name))
+    if (open.length === 0 || searcher.endsSearch(violated)) break
     deadlines = search.deadlines
   }
-  return { searches, violations: [] }
+  return { searches, violations }
 }
 
 class LaterSearcher {
   constructor(
     readonly protocol: AnyProtocol,
-    readonly properties: readonly AnyProperty[],
     readonly given: SystemOptions,
     readonly options: DeadlineOptions,
   ) {}
 
+  endsSearch(violated: readonly string[]): boolean {
+    return violated.some((name) => !this.options.searchesPast.includes(name))
+  }
+
   /** Without `mayComplete`, the states of an earlier horizon were too many already. */
-  check(horizon: number, mayComplete: boolean): Round {
-    const searched = mayComplete ? this.#searchSoundly(horizon) : undefined
-    if (searched !== undefined && (searched.isComplete || searched.violations.length > 0)) return searched
-    return { ...this.sample(horizon, this.properties), states: searched?.states ?? 0 }
+  check(horizon: number, properties: readonly AnyProperty[], mayComplete: boolean): Round {
+    if (!mayComplete) return this.sample(horizon, properties)
+    const searched = this.#searchSoundly(horizon, properties)
+    const violated = violatedNames(searched)
+    const open = properties.filter(({ name }) => !violated.includes(name))
+    if (searched.isComplete || open.length === 0 || this.endsSearch(violated)) return searched
+    const sampled = this.sample(horizon, open)
+    return { ...sampled, states: searched.states, violations: [...searched.violations, ...sampled.violations] }
   }
 
   /** A breadth-first search that hits its limit is shallow, and may not even get to the deadline. */
@@ -130,10 +146,11 @@ class LaterSearcher {
     const judge = new Judge(system)
     const random = seededSource(`deadlines ${seed}`)
     const found = new Map<AnyProperty, Run>()
-    for (let taken = 0; taken < steps && found.size === 0 && !shouldStop(); ) {
+    const isOver = (): boolean => this.endsSearch([...found.keys()].map(({ name }) => name)) || shouldStop()
+    for (let taken = 0; taken < steps && !isOver(); ) {
       const run = walk(system, random, DEPTH_DEFAULT + STEPS_PER_TICK * horizon)
       taken += Math.max(run.length, RUN_STEPS_MIN)
-      for (const property of properties) {
+      for (const property of properties.filter((each) => !found.has(each))) {
         const length = judge.failsAt(run, property)
         if (length !== undefined) found.set(property, run.prefix(length))
       }
@@ -149,17 +166,17 @@ class LaterSearcher {
   }
 
   /** A declaration that messages are obsolete need not hold beyond the horizon. */
-  #searchSoundly(horizon: number): Round {
+  #searchSoundly(horizon: number, properties: readonly AnyProperty[]): Round {
     try {
-      return this.#search(horizon, { obsolete: true })
+      return this.#search(horizon, properties, { obsolete: true })
     } catch (error) {
-      if (error instanceof ReductionError) return this.#search(horizon, {})
+      if (error instanceof ReductionError) return this.#search(horizon, properties, {})
       throw error
     }
   }
 
-  #search(horizon: number, reductions: Reductions): Round {
-    const { protocol, properties, options } = this
+  #search(horizon: number, properties: readonly AnyProperty[], reductions: Reductions): Round {
+    const { protocol, options } = this
     const search = searchOf(protocol, properties, {
       system: { ...this.given, lastTick: horizon },
       limits: { states: options.states },
