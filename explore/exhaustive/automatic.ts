@@ -145,11 +145,11 @@ export class AutomaticSearch {
 
   /** Whether a search that hit its limit has nevertheless found the violation or stall that it was to end at. */
   #isDecided({ findings }: SearchReport): boolean {
-    const { untilDecided, until, pastLemmas } = this.options
+    const { untilDecided, until, searchesPast = [] } = this.options
     if (untilDecided) return findings.every(hasRun)
     if (until !== undefined) return findings.some((finding) => finding.property === until && hasRun(finding))
     const violated = this.properties.filter((_, i) => this.#isViolation(findings[i]!, i))
-    return violated.some(({ lemma }) => !(pastLemmas && lemma) || findings.every(hasRun))
+    return violated.some(({ name }) => !searchesPast.includes(name) || findings.every(hasRun))
   }
 
   #isViolation(finding: Finding, position: number): boolean {

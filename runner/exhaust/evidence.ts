@@ -32,7 +32,7 @@ export function searchEvidence(
     passes: passes.length,
     proofs: passes.filter((each) => isProvedBySearch(outcome, each)).length,
     contractProofs: passes.filter((each) => !each.lemma && isProvedBySearch(outcome, each)).length,
-    hasBailed: !request.pastLemmas && report?.end === 'violation',
+    hasBailed: request.searchesPast === undefined && report?.end === 'violation',
     hasError: report?.error !== undefined,
     isSampled: false,
     work: 'exhaust',

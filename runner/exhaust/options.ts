@@ -52,7 +52,7 @@ export const EXHAUST_OPTIONS = {
       { default: 'breadth-first', see: 'searching/exhaustive.md' },
     ),
     all: option(boolean, 'continue after the first violation, until every property is decided'),
-    bail: option(boolean, 'stop at a violated lemma too, without searching on for a violation of the contract', {
+    bail: option(boolean, 'stop at the first violation, even of a lemma or an accepted one', {
       conflicts: { all: true },
     }),
     /** State-space reductions. Default: `obsolete`, or `none` if a liveness property is checked. */

@@ -5,10 +5,12 @@ import { type Reductions, reductionsFor, type SearchLimits, type SearchOrder } f
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { isShipped, predicateOf } from '../../kernel/index.js'
 import { isSearchedIn } from '../../properties/internal.js'
+import { isAccepted } from '../../properties/kinds/origin/index.js'
 import { currentHost } from '../host/index.js'
 import { expectApplicableFaults, type FaultBudgets } from '../loading/fault-budgets.js'
 import { isSelectedByName } from '../loading/property-selection.js'
-import { namedTarget, type Target } from '../loading/targets.js'
+import { hasShippedExpectation } from '../loading/shipped-expectations.js'
+import { expectedViolationReason, namedTarget, type Target } from '../loading/targets.js'
 import { inapplicableOptions } from '../options/modes.js'
 import { UsageError } from '../platform/errors.js'
 import { expectWritableFolder } from '../platform/files.js'
@@ -35,8 +37,8 @@ export interface SearchRequest {
   readonly order: SearchOrder | 'symbolic' | 'auto'
   /** Continue after the first violation until this property is decided. */
   readonly until: string | undefined
-  /** Continue while only lemmas are violated. It is not part of a checkpoint's identity. */
-  readonly pastLemmas: boolean
+  /** Continue while only the properties with these names are violated. It is not part of a checkpoint's identity. */
+  readonly searchesPast?: readonly string[]
   readonly reductions: Reductions
   /** Debug mode: reduce nothing, and verify the declarations. */
   readonly checkReductions: boolean
@@ -85,7 +87,24 @@ export async function searchPlan(word: string, given: ExhaustFlags): Promise<Sea
   const searched = target.properties.filter((property) => !leftToCheck.includes(property))
   const added = await propertiesAddedSinceCheckpoint({ ...target, properties: searched }, flags)
   const properties = searched.filter((property) => !added.includes(property))
-  return { ...planTargetSearch({ ...target, properties }, flags, shown?.name), notInCheckpoint: added, leftToCheck }
+  const plan = planTargetSearch({ ...target, properties }, flags, shown?.name)
+  const past = target.caughtBy === null && !flags.bail && { searchesPast: await toleratedViolations(plan.target) }
+  return { ...plan, request: { ...plan.request, ...past }, notInCheckpoint: added, leftToCheck }
+}
+
+/**
+ * Names the properties whose violation says nothing about the rest of the contract: lemmas, and those that the suite's author
+ * permits. Recorded counts end at the first violation, and a shipped configuration may be too large to search beyond it.
+ */
+async function toleratedViolations(target: Target): Promise<string[]> {
+  const { suite, exhaustive } = target
+  const names: string[] = []
+  for (const property of target.properties) {
+    const isDeclared = exhaustive?.found === undefined && expectedViolationReason(target, property) !== undefined
+    const isOwn = isDeclared && !(await hasShippedExpectation(suite, property))
+    if (property.lemma || isOwn || isAccepted(suite, property.name)) names.push(property.name)
+  }
+  return names
 }
 
 /** Earlier releases searched the first configuration of a variant by default, and the same command resumes their checkpoints. */
@@ -151,7 +170,6 @@ function planTargetSearch(target: Target, flags: ExhaustFlags, shown?: string): 
       memoryLimitBytes: flags.memoryLimit ?? currentHost().memory.available() * MEMORY_SHARE,
       showsReached: flags.show !== undefined,
       outline: flags.html !== undefined,
-      pastLemmas: caughtBy === null && flags.bail !== true,
       workers: flags.workers,
       checkpoint: checkpointRequest(flags),
       disk: diskFolder(flags),

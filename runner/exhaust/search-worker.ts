@@ -59,7 +59,7 @@ async function searchOnce(
   onProgress: (report: SearchReport) => void,
 ): Promise<Answers['exhaust']> {
   const { protocol, properties, options } = await loadWireTarget(target)
-  const { pastLemmas: _, ...identity } = request
+  const { searchesPast: _, ...identity } = request
   const search = {
     target: protocolName(protocol),
     properties: properties.map(({ name }) => name),

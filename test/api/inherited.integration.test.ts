@@ -6,7 +6,16 @@ import { exhaust } from '../../api/exhaust.js'
 import { mutate } from '../../api/mutate.js'
 import { type ViewOf, vocabulary, vocabularyOf } from '../../kernel/index.js'
 import { wrapAllHandlers } from '../../kernel/internal.js'
-import { always, catalogue, finallyHolds, propertiesFor, type Suite, sometimes, suite } from '../../properties/index.js'
+import {
+  always,
+  catalogue,
+  finallyHolds,
+  propertiesFor,
+  type Suite,
+  script,
+  sometimes,
+  suite,
+} from '../../properties/index.js'
 import { lastLineOf } from '../last-line.js'
 import { oneIn, splitCases } from '../long-cases.js'
 
@@ -48,6 +57,9 @@ const original = suite(orders, [
 const reusing = (changed: typeof orders): Suite => suite(changed, original.properties as never)
 const charging = (name: string, total: (charged: number) => number, base = orders) =>
   variant(base, name, { bank: { receive: { charge: (state) => next(state.update('charged', total)) } } })
+
+const isChargedTwice = ({ nodes }: View): boolean => nodes.bank[0]!.charged === 2
+const RULED_OUT = { refuted: { naive: 'a duplicate is ignored' } }
 
 const otherAudit = variant(orders, 'other-audit', { rules: { auditLimit: 2 } })
 const doubled = charging('doubled', (charged) => charged + 2)
@@ -126,6 +138,41 @@ test('an accepted anomaly is permitted in every configuration, is not required, 
   )
   expect(() => accepting(doubled, { 'charged onse': 'a slip' })).toThrow('did you mean')
   expect(() => accepting(doubled, { 'charged once': '' })).toThrow('give a reason')
+})
+
+test.each(['breadth-first', 'depth-first', 'symbolic', 'auto'] as const)(
+  'exhaust goes on past an accepted anomaly: %s',
+  async (search) => {
+    const atMost = (limit: number, options = {}) =>
+      always<View>(`at most ${limit}`, ({ nodes }) => nodes.bank[0]!.charged <= limit, options)
+    const verdictsOf = async (checks: Suite, options = {}) =>
+      (await exhaust(checks, { search, workers: 1, ...options })).properties.map(({ verdict }) => verdict)
+    const accepting = (limit: number) =>
+      suite(orders, [atMost(0), atMost(limit)], { acceptedAnomalies: { 'at most 0': 'there is a fee' } })
+    expect(await verdictsOf(accepting(1))).toEqual(['invalid', 'invalid'])
+    expect(await verdictsOf(accepting(2))).toEqual(['invalid', 'valid'])
+    const expecting = suite(orders, [atMost(0, { refuted: { naive: 'there is a fee' } }), atMost(2)])
+    expect(await verdictsOf(expecting)).toEqual(['invalid', 'valid'])
+    if (search === 'breadth-first')
+      expect(await verdictsOf(accepting(2), { bail: true })).toEqual(['invalid', 'unknown'])
+  },
+)
+
+test.each([
+  ['script', false, script<View>('twice', [{ type: 'duplicate' }, { until: isChargedTwice }], RULED_OUT)],
+  ['sometimes', false, sometimes<View>('twice', isChargedTwice, RULED_OUT)],
+  ['lemma', true, sometimes<View>('twice', isChargedTwice, { ...RULED_OUT, lemma: true })],
+])('what a %s rules out may become possible in a variant: %s', async (_, isAllowed, story) => {
+  const fixed = charging('fixed', () => 1)
+  const { properties } = suite(fixed, [always<View>('no credit', ({ nodes }) => nodes.bank[0]!.charged >= 0), story])
+  const resultsOf = async (total: (charged: number) => number, options = {}) => {
+    const checks = suite(charging('changed', total, fixed), properties as never, options)
+    return [(await check(checks, { runs: 20 })).asExpected, (await exhaust(checks, { workers: 1 })).asExpected]
+  }
+  expect(await resultsOf(() => 1)).toEqual([true, true])
+  expect(await resultsOf((charged) => charged + 1)).toEqual([isAllowed, isAllowed])
+  const acceptedAnomalies = { twice: 'the shop refunds it' }
+  if (!isAllowed) expect(await resultsOf((charged) => charged + 1, { acceptedAnomalies })).toEqual([true, true])
 })
 
 test('a guarantee that is given up, here by its title, needs no verdict', async () => {

@@ -193,7 +193,8 @@ class Searcher {
       reductions,
       untilDecided,
     }
-    const search = new AutomaticSearch(this.protocol, properties, { ...options, pastLemmas: this.options.pastLemmas })
+    const searchesPast = properties.flatMap(({ name, lemma }) => (lemma && this.options.pastLemmas ? name : []))
+    const search = new AutomaticSearch(this.protocol, properties, { ...options, searchesPast })
     try {
       const report = search.run(this.#poll)
       const verdicts = properties.map((property) => exhaustVerdictOf(property, report, null, undefined))

@@ -45,7 +45,7 @@ export class ClusterMonitor extends PropertyMonitor<AnyProperty> {
     readonly judge: Judge,
     override readonly model: ClusterRowModel,
     properties: readonly AnyProperty[],
-    stopCondition: StopCondition = undefined,
+    stopCondition: StopCondition = { past: [] },
   ) {
     super(model, properties, stopCondition)
     this.#vacuity = new VacuityDetector(judge.system, properties)

@@ -26,8 +26,8 @@ export interface ModelCheckerOptions {
   readonly untilDecided?: boolean
   /** Continue after the first violation, until the named property is decided. */
   readonly until?: string | undefined
-  /** Without `until`, continue while only lemmas are violated. Default: false. */
-  readonly pastLemmas?: boolean
+  /** Without `until`, continue while only the properties with these names are violated. Default: none. */
+  readonly searchesPast?: readonly string[]
   /** Default: breadth first, which finds the shortest counterexamples. */
   readonly order?: SearchOrder
   /** Default: none. */

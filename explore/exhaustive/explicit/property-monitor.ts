@@ -25,19 +25,19 @@ export interface StateFinding {
 }
 
 /**
- * When a search stops: once all properties are decided, once the named one is, at the first violation of a property
- * that is not a lemma (`contract`), or at the first violation of any (`undefined`).
+ * When a search stops: once all properties are decided, once the named one is, or at the first violation of a property
+ * that is not listed in `past`.
  */
-export type StopCondition = 'decided' | 'contract' | { readonly until: string } | undefined
+export type StopCondition = 'decided' | { readonly until: string } | { readonly past: readonly string[] }
 
 export const stopConditionOf = (options: {
   readonly untilDecided?: boolean
   readonly until?: string | undefined
-  readonly pastLemmas?: boolean
+  readonly searchesPast?: readonly string[]
 }): StopCondition => {
   if (options.untilDecided) return 'decided'
   if (options.until !== undefined) return { until: options.until }
-  return options.pastLemmas ? 'contract' : undefined
+  return { past: options.searchesPast ?? [] }
 }
 
 /**
@@ -45,7 +45,7 @@ export const stopConditionOf = (options: {
  */
 export const [NO_MATCH, NON_VACUOUS] = [0, 2]
 
-type NamedProperty = Pick<AnyProperty, 'name' | 'title' | 'kind' | 'lemma'>
+type NamedProperty = Pick<AnyProperty, 'name' | 'title' | 'kind'>
 
 export class PropertyProgress<P extends NamedProperty> {
   index: number | undefined
@@ -67,8 +67,7 @@ export class PropertyProgress<P extends NamedProperty> {
 /** Subclasses supply the predicates of one kind of model, and call `watch` at the end of their constructor. */
 export abstract class PropertyMonitor<P extends NamedProperty> {
   protected readonly progresses: readonly PropertyProgress<P>[]
-  #isViolated = false
-  #isContractViolated = false
+  readonly #violated: string[] = []
   /** Whether a violating step has decided the search. It may stop at the next state that it judges. */
   isDecidedByStep = false
   #hasEnded = false
@@ -117,7 +116,7 @@ export abstract class PropertyMonitor<P extends NamedProperty> {
     const { property } = progress
     progress.index = index
     progress.threw = this.thrown(property)
-    if (!isReachability(property) || progress.threw !== undefined) this.#addViolation(property)
+    if (!isReachability(property) || progress.threw !== undefined) this.#violated.push(property.name)
     for (const watch of progress.watches) this.model.engine.wasm.endWatch(watch)
     return this.canStop
   }
@@ -128,7 +127,7 @@ export abstract class PropertyMonitor<P extends NamedProperty> {
     progress.index = index
     progress.isStep = isStep
     progress.stepWatch?.end()
-    this.#addViolation(progress.property)
+    this.#violated.push(progress.property.name)
     this.isDecidedByStep = this.canStop
   }
 
@@ -143,18 +142,18 @@ export abstract class PropertyMonitor<P extends NamedProperty> {
     return this.progresses.flatMap(({ judge, index }) => (judge === undefined || index !== undefined ? [] : [judge]))
   }
 
-  #addViolation({ lemma }: P): void {
-    this.#isViolated = true
-    if (!lemma) this.#isContractViolated = true
+  get #isViolated(): boolean {
+    return this.#violated.length > 0
   }
 
   get #until(): string | undefined {
-    return typeof this.stopCondition === 'object' ? this.stopCondition.until : undefined
+    const { stopCondition } = this
+    return stopCondition !== 'decided' && 'until' in stopCondition ? stopCondition.until : undefined
   }
 
   protected get canStop(): boolean {
-    const awaitsAll =
-      this.stopCondition === 'decided' || (this.stopCondition === 'contract' && !this.#isContractViolated)
+    const { stopCondition: stop } = this
+    const awaitsAll = stop === 'decided' || ('past' in stop && this.#violated.every((name) => stop.past.includes(name)))
     const isAwaited = ({ property, index }: PropertyProgress<P>): boolean =>
       index === undefined && (awaitsAll || property.name === this.#until)
     return (this.#isViolated || this.seeksWitness) && !this.progresses.some(isAwaited)

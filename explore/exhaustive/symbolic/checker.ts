@@ -264,11 +264,10 @@ export class SymbolicChecker implements SearchAttempt {
 
   /** Whether the search has found all that it was asked for. */
   #isDecided(): boolean {
-    const { until, untilDecided = false, pastLemmas = false } = this.options
+    const { until, untilDecided = false, searchesPast = [] } = this.options
     if (this.#witnesses.size === 0) return false
     const violated = this.confirmedViolations()
-    const isContractIntact = this.properties.every(({ name, lemma }) => lemma || !violated.includes(name))
-    const awaitsAll = untilDecided || (pastLemmas && until === undefined && isContractIntact)
+    const awaitsAll = untilDecided || (until === undefined && violated.every((name) => searchesPast.includes(name)))
     const isAwaited = ({ name }: AnyProperty) => !this.#witnesses.has(name) && (awaitsAll || name === until)
     const seeksWitness = !untilDecided && this.properties.every(({ name }) => name === until)
     return (seeksWitness || violated.length > 0) && !this.properties.some(isAwaited)

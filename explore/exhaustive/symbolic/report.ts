@@ -9,7 +9,7 @@ import type { SymbolicBudget } from './budget.js'
 export interface SymbolicOptions
   extends Pick<
     ModelCheckerOptions,
-    'untilDecided' | 'until' | 'pastLemmas' | 'reductions' | 'skipsProgress' | 'findsDeadlines'
+    'untilDecided' | 'until' | 'searchesPast' | 'reductions' | 'skipsProgress' | 'findsDeadlines'
   > {
   readonly system?: SystemOptions
   /** The limit that the caller enforces. Garbage is collected early enough to stay below it. Default: none. */
