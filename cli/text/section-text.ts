@@ -197,7 +197,7 @@ function resultTexts(outcome: TargetOutcome, width: number): string[] {
       (each) => `'${propertyTitle(each)}' ${passText(outcome, each)}${missingViolationText(each, outcome)}`,
     ),
     ...known
-      .filter((each) => !isVerbose() && !isScript(each) && thrownText(each) !== '')
+      .filter((each) => !isVerbose() && (isScript(each) ? each.pendingTimers !== undefined : thrownText(each) !== ''))
       .map((each) => violationText(outcome, each)),
     ...unknownTexts(outcome),
   ]

@@ -47,6 +47,8 @@ export interface PropertyVerdict {
   readonly run?: number
   /** For a script that was not followed: the first line that failed, from 1. */
   readonly failedLine?: number
+  /** For a script whose flow line is impossible: the timers that the line did not let fire, such as `settle at bank`. */
+  readonly pendingTimers?: readonly string[]
   /** For a violation: the name of the script along which, or after which, it was found. */
   readonly fromScript?: string
 }

@@ -30,6 +30,8 @@ export interface ScriptDialect {
   flowFilter(among: readonly string[] | undefined, refuse: LineError): StepFilter
   /** The events that may occur in a state, but are not among its enabled ones because they change nothing. */
   idleEvents(state: State): readonly number[]
+  /** The timers that are set in a state at these nodes, or at any. Example: `settle at bank`. */
+  pendingTimers(state: State, among: readonly string[] | undefined): string[]
   /** Equal for two states only if they have the same futures and views. */
   keyOf(state: State): string
   /** For a line that no way could follow. `state` is one in which it was tried. Throws if that shows a mistake in the line. */

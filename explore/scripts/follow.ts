@@ -22,7 +22,12 @@ import type { BoundScript, SearchLine } from './steps.js'
 /** `failedLine` counts from 1. It is the first line that no way was found to follow. */
 export type ScriptVerdict =
   | { readonly verdict: 'valid' }
-  | { readonly verdict: 'invalid'; readonly reason: string; readonly failedLine: number }
+  | {
+      readonly verdict: 'invalid'
+      readonly reason: string
+      readonly failedLine: number
+      readonly pendingTimers?: readonly string[]
+    }
   | (UnknownVerdict & { readonly failedLine?: number })
 
 /** Plain data, so it can cross threads. */
@@ -81,6 +86,8 @@ class Follower implements BoundScript {
   readonly lines: readonly SearchLine[]
   /** The first answer of a condition that was neither true nor false. */
   #unanswered: string | undefined
+  /** By line: the timers that were set in some state of a flow, and that it did not let fire. */
+  readonly #pendingTimers: readonly Set<string>[]
 
   constructor(
     judge: Judge,
@@ -88,11 +95,13 @@ class Follower implements BoundScript {
   ) {
     this.system = judge.system
     this.dialect = dialectOf(judge.system)
+    this.#pendingTimers = script.lines.map(() => new Set())
     this.lines = script.lines.map((line, i): SearchLine => {
       if ('pattern' in line) return this.dialect.eventFilter(line.pattern, this.#refusal(i))
       const isOver = (state: State): boolean => {
         const answer = judge.answer(line.until, state)
         if (typeof answer === 'string') this.#unanswered ??= `the condition of line ${i + 1} gave no answer (${answer})`
+        for (const timer of this.dialect.pendingTimers(state, line.among)) this.#pendingTimers[i]!.add(timer)
         return answer === true
       }
       return { ...this.dialect.flowFilter(line.among, this.#refusal(i)), isOver }
@@ -128,7 +137,11 @@ class Follower implements BoundScript {
       'pattern' in line
         ? impossibleEventText(dialect.patternText(line.pattern), statesOfLine, obstacle)
         : impossibleFlowText(statesOfLine)
-    return { verdict: 'invalid', reason: `line ${failedLine} is impossible: ${why}`, failedLine }
+    const reason = `line ${failedLine} is impossible: ${why}`
+    const pendingTimers = [...this.#pendingTimers[lineEnds.length]!].sort()
+    if (pendingTimers.length === 0) return { verdict: 'invalid', reason, failedLine }
+    const condition = `if no timer fires (pending: ${pendingTimers.join(', ')})`
+    return { verdict: 'invalid', reason: `${reason}, ${condition}`, failedLine, pendingTimers }
   }
 }
 

@@ -69,6 +69,10 @@ export class MachineDialect implements ScriptDialect {
   }
 
   /** Every action is always in flight. */
+  pendingTimers(): string[] {
+    return []
+  }
+
   keyOf(state: State): string {
     return String(state[0])
   }

@@ -112,6 +112,14 @@ export class ProtocolDialect implements ScriptDialect {
     return [...deliveries, ...timeouts]
   }
 
+  pendingTimers(state: State, among: readonly string[] | undefined): string[] {
+    const { cluster, locals } = this.system
+    return cluster.nodes.flatMap(({ id: name }, node) => {
+      const timers = among?.includes(name) === false ? [] : cluster.timers.in(locals.timersOf(state[node]!))
+      return timers.map((id) => `${cluster.timers.nameOf(id)} at ${name}`)
+    })
+  }
+
   keyOf(state: State): string {
     const words = Int32Array.from(state)
     normalise(this.system, words, words.length)

@@ -79,6 +79,7 @@ export function exhaustJson(
         upTo,
         view,
         failedLine,
+        pendingTimers,
         fromScript,
       }) => ({
         name,
@@ -93,6 +94,7 @@ export function exhaustJson(
         ...(probedStates === undefined ? {} : { probedStates }),
         ...(view === undefined ? {} : { view }),
         ...(failedLine === undefined ? {} : { failedLine }),
+        ...(pendingTimers && { pendingTimers }),
         ...(fromScript === undefined ? {} : { fromScript }),
         ...(isReachability({ kind }) && length !== undefined ? { reachedIn: length } : {}),
         ...counterexampleJson(outcome, name, files),

@@ -54,15 +54,19 @@ describe('a line of a protocol', () => {
       [delivery({ items: ['ink', 'pen'] })],
     ],
     [
-      'line 1 is impossible: its condition holds in none of the 4 states that it can reach',
+      'line 1 is impossible: its condition holds in none of the 4 states that it can reach, if no timer fires (pending: retry at shop)',
       [{ until: (view) => charges(view) === 2 }],
     ],
     [
-      'line 1 is impossible: its condition is false, and it allows no step that changes anything',
+      'line 1 is impossible: its condition is false, and it allows no step that changes anything, if no timer fires (pending: retry at shop)',
       [{ among: ['shop'], until: (view) => charges(view) === 1 }],
     ],
     [
-      'line 2 is impossible: its condition is false, and it allows no step that changes anything',
+      'line 1 is impossible: its condition is false, and it allows no step that changes anything',
+      [{ among: ['bank'], until: (view) => charges(view) === 1 }],
+    ],
+    [
+      'line 2 is impossible: its condition is false, and it allows no step that changes anything, if no timer fires (pending: retry at shop)',
       [{ type: 'deliver', choice: 'declines' }, { until: (view) => charges(view) === 1 }],
     ],
     [

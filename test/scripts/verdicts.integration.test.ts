@@ -37,7 +37,11 @@ describe('a script is judged like a sometimes', () => {
     const verdictIn = async (config: string) =>
       propertyOf((await exhaust(checks, { config, search, database: false })).properties, 'charged twice')
     expect(await verdictIn('careless')).toMatchObject({ verdict: 'valid', reachedIn: 3 })
-    expect(await verdictIn('careful')).toMatchObject({ verdict: 'invalid', failedLine: 2 })
+    expect(await verdictIn('careful')).toMatchObject({
+      verdict: 'invalid',
+      failedLine: 2,
+      pendingTimers: ['retry at shop'],
+    })
   })
 
   test('with an expectation, which only a proof meets', async () => {

@@ -11,7 +11,9 @@ import type { StrongestFacts } from './strongest.js'
 
 type Kind = Pick<AnyProperty, 'kind'>
 
-export interface DerivedVerdict extends Pick<PropertyVerdict, 'verdict' | 'cause' | 'failedLine'>, RunOrigin {
+export interface DerivedVerdict
+  extends Pick<PropertyVerdict, 'verdict' | 'cause' | 'failedLine' | 'pendingTimers'>,
+    RunOrigin {
   readonly upTo?: string
 }
 

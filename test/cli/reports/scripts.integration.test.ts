@@ -66,3 +66,44 @@ test("Zyzzyva's script leads to the published error", { tags: ['long'], timeout:
   expect(await resultOf('published')).toMatchObject([found, {}, { verdict: 'valid' }])
   expect(await resultOf('fixed')).toMatchObject(Array(3).fill({ verdict: 'valid' }))
 })
+
+/** The bank settles a charge only when a timer fires. With two configurations, the report is a summary. */
+const QUEUED = `
+import { always, script, suite, vocabulary } from 'faultline'
+import { Record } from 'immutable'
+const { role, next, setTimer, protocol } = vocabulary()
+const Bank = Record({ charges: 0 })
+const bank = role({
+  init: () => next(Bank(), setTimer('settle')),
+  timeout: { settle: (state) => next(state.set('charges', 2)) },
+})
+const queued = protocol({
+  name: 'queued', roles: { bank }, cluster: () => ({ bank: 1 }), configs: { one: { n: 1 }, two: { n: 2 } }, workload: () => [],
+})
+export const checks = suite(queued, [
+  always('no refund', ({ nodes }) => nodes.bank[0].charges >= 0),
+  script('twice', [{ until: ({ nodes }) => nodes.bank[0].charges === 2 }], { refuted: () => 'it is repaired' }),
+])`
+const PENDING = 'if no timer fires (pending: settle at bank)'
+
+test.each([
+  ['check --expected --quick', 0],
+  ['exhaust', 1],
+])('%s names the timer that an expected impossibility rests on', async (command, code) => {
+  const cwd = folder()
+  writeFileSync(join(cwd, 'queued.ts'), QUEUED)
+  const [name, ...flags] = command.split(' ')
+  const result = await faultline([name!, 'queued.ts', ...flags, '--workers', '1'], { cwd })
+  expect(unwrapped(result.stdout), result.stderr).toContain(PENDING)
+  expect(result.code).toBe(code)
+})
+
+test('Vitest warns of that timer', { tags: ['long'], timeout: LONG.testMs }, async () => {
+  const cwd = createLinkedProject()
+  writeFileSync(join(cwd, 'queued.ts'), QUEUED)
+  const imports = "import { testSuite } from 'faultline/vitest'\nimport { checks } from './queued.js'"
+  writeFileSync(join(cwd, 'queued.test.ts'), `${imports}\ntestSuite(checks, { runs: 20 })\n`)
+  const { stdout, stderr } = await vitest(cwd, './queued')
+  expect(stdout, stderr).toMatch(/Tests +4 passed/)
+  expect(stdout + stderr).toContain(PENDING)
+})
