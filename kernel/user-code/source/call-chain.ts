@@ -258,6 +258,8 @@ export class CallChain {
         .filter(isNode)
         .map((value) => [value.parent.key ?? value, value])
     if (!/^(values|entries|freeze|from|filter|Map|Set|List)$/.test(name)) return []
+    // A second argument maps the rows to others.
+    if (name === 'from' && call.arguments!.length > 1) return []
     const isStatic = receiver === undefined || /^(Object|Array|globalThis)$/.test(receiver.name ?? '')
     return this.#rows(isStatic ? call.arguments![0] : receiver)
   }

@@ -22,6 +22,8 @@ import {
 interface ValuePart {
   readonly root: SyntaxNode
   readonly path: readonly (string | undefined)[]
+  /** Set if it is reached through a local variable or member that is assigned again, and so may hold something else by then. */
+  readonly isUncertain?: boolean
 }
 
 export interface OuterAccess extends ValuePart {
@@ -67,7 +69,8 @@ class AccessWalker {
   declare(node: SyntaxNode, frame: Frame): void {
     if (this.#declared.has(node) || (node.key !== undefined && SETUP_OPTION.test(keyName(node) ?? ''))) return
     this.#declared.add(node)
-    if (isFunction(node)) {
+    // The callback of a loop runs once for each element, and not in a step.
+    if (isFunction(node) && !isIteration(node.parent)) {
       this.#visit(node, frame)
       return
     }
@@ -103,10 +106,18 @@ class AccessWalker {
       ? this.#isMutation(parent)
       : isAssignee(node) || parent.operator === 'delete' || isAssignTarget(node)
     if (!isWrite && isCall && this.#hasComputedFallback(parent)) return
-    const parts = node.type === 'Identifier' && isAssignee(node) ? variableOf(node) : this.#partsOf(target, frame)
+    const isReplaced = isWrite && !isCall && !isAssignTarget(node)
+    const parts = isReplaced ? this.#placesOf(node, frame) : this.#partsOf(target, frame)
     // A method changes what is inside its object, where an assignment replaces it.
     const inside = isWrite && isCall ? [undefined] : []
-    for (const { root, path } of parts) this.accesses.push({ root, path: [...path, ...inside], isWrite, node })
+    for (const { root, path, isUncertain } of parts)
+      if (!(isWrite && isUncertain)) this.accesses.push({ root, path: [...path, ...inside], isWrite, node })
+  }
+
+  /** An assignment changes a variable, or a member of its owner, and not the value that was there before. */
+  #placesOf(node: SyntaxNode, frame: Frame): readonly ValuePart[] {
+    if (node.object === undefined) return variableOf(node)
+    return this.#partsOf(node.object, frame).map((owner) => memberOf(owner, keyName(node)))
   }
 
   #functionsOf(node: SyntaxNode): SyntaxNode[] {
@@ -158,12 +169,12 @@ class AccessWalker {
     if (!node || depth > DEPTH_MAX) return []
     const partsOf = (other: unknown): readonly ValuePart[] => this.#partsOf(other as SyntaxNode, frame, depth + 1)
     const within = (owner: SyntaxNode | undefined, key: string | undefined): ValuePart[] =>
-      partsOf(owner).flatMap(({ root, path }) => [
-        { root, path: [...path, key].slice(0, PATH_MAX) },
-        ...(path.length === 0 ? this.#givenTo(root, key) : []).flatMap((each) =>
-          this.#partsOf(each, NO_FRAME, depth + 1),
-        ),
-      ])
+      partsOf(owner).flatMap((part) => {
+        const given = part.path.length === 0 ? this.#givenTo(part.root, key) : []
+        const parts = given.flatMap((each) => this.#partsOf(each, NO_FRAME, depth + 1))
+        const isUncertain = parts.length > 0 && (part.isUncertain || isMemberReassigned(part.root, key))
+        return [memberOf(part, key), ...(isUncertain ? parts.map(uncertain) : parts)]
+      })
     switch (node.type) {
       case 'ThisExpression':
       case 'Super':
@@ -174,7 +185,7 @@ class AccessWalker {
       }
       case 'LogicalExpression':
       case 'AssignmentExpression':
-        return [node.left, node.right].flatMap(partsOf)
+        return (node.operator === '&&' ? [node.right] : [node.left, node.right]).flatMap(partsOf)
       case 'ConditionalExpression':
         return [node.consequent, node.alternate].flatMap(partsOf)
       case 'ObjectPattern':
@@ -192,13 +203,19 @@ class AccessWalker {
     const binding = bindingOf(node)
     if (binding === undefined) return []
     const { role, parent } = binding
-    if (role === 'Property.value') {
-      const parts = within(parent.parent, keyName(parent))
-      return parts.length > 0 ? parts : this.#rootsOf(node)
+    const firstValue = (): readonly ValuePart[] => {
+      if (role === 'Property.value') {
+        const parts = within(parent.parent, keyName(parent))
+        return parts.length > 0 ? parts : this.#rootsOf(node)
+      }
+      const elements = within(collectionOf(binding), undefined)
+      if (role !== 'VariableDeclarator.id') return frame.get(binding) ?? [...elements, ...this.#rootsOf(node)]
+      const aliased = partsOf(parent.init)
+      // The definition of an alias is found without regard to assignments. Only another file needs it, to know the value.
+      return [...elements, ...aliased, ...(aliased.length > 0 && isInFunction(binding) ? [] : this.#rootsOf(node))]
     }
-    const elements = within(collectionOf(binding), undefined)
-    if (role !== 'VariableDeclarator.id') return frame.get(binding) ?? [...elements, ...this.#rootsOf(node)]
-    return [{ root: binding, path: [] }, ...elements, ...partsOf(parent.init), ...this.#rootsOf(node)]
+    const variable = role === 'VariableDeclarator.id' ? [{ root: binding, path: [] }] : []
+    return [...variable, ...(isReassigned(binding) ? firstValue().map(uncertain) : firstValue())]
   }
 
   /** The expressions that a member was made from, in a literal or by a constructor that keeps its argument. */
@@ -225,7 +242,30 @@ class AccessWalker {
   }
 }
 
-/** An assignment changes the variable, and not a value that it was an alias of. Another file knows it by its first value. */
+const memberOf = (owner: ValuePart, key: string | undefined): ValuePart => ({
+  ...owner,
+  path: [...owner.path, key].slice(0, PATH_MAX),
+})
+
+const uncertain = (part: ValuePart): ValuePart => ({ ...part, isUncertain: true })
+
+const isInFunction = (node: SyntaxNode): boolean => isFunction(closest(node.parent, isFunction))
+
+const assignees = new WeakMap<SyntaxNode, readonly SyntaxNode[]>()
+
+/** The variables and members that the function around `node` assigns. Returns none at the top level of a file. */
+function assigneesAround(node: SyntaxNode): readonly SyntaxNode[] {
+  const host = closest(node.parent, isFunction)
+  return getOrInsert(assignees, host, () => (isFunction(host) ? nodesWithin(host).filter(isAssignee) : []))
+}
+
+const isReassigned = (binding: SyntaxNode): boolean =>
+  assigneesAround(binding).some((each) => each !== binding && bindingOf(each) === binding)
+
+const isMemberReassigned = (owner: SyntaxNode, key: string | undefined): boolean =>
+  assigneesAround(owner).some((each) => each.object !== undefined && keyName(each) === key)
+
+/** Another file knows a variable by its first value. */
 function variableOf(use: SyntaxNode): ValuePart[] {
   const binding = bindingOf(use)
   const first = initialValueOf(binding)

@@ -90,6 +90,12 @@ test.for<Parameters<typeof declare>>([
     'return saved.includes(id)',
   ],
   ['const saved = []; const db = { saved }', 'db.saved.push(id)', 'return saved.includes(id)'],
+  ['const db = { n: 0 }', 'const reply = { db }; reply.db.n++', 'return db.n < 3'],
+  ['const db = { rows: [] }', 'const { rows } = db; db.rows = [...rows, id]', 'return db.rows.length < 3'],
+  ['const db = { rows: [] }', 'const rows = db && db.rows; rows.push(id)', 'return db.rows.length < 3'],
+  ['const db = { id: 0 }', 'let it = db; db.id = it.id + 1; it = null', 'let it = db; it = it ?? {}; return it.id < 3'],
+  ['let saved = []', 'saved = []; saved.push(id)', 'return saved.includes(id)'],
+  ['const copies = [[], []]', 'copies.forEach((each) => each.push(id))', 'return copies[0].includes(id)'],
   ['let last', 'last = id', 'return last === id'],
   ['const db = new Map()', 'db.get(state).push(id)', 'return db.get(id).length < 2'],
   ['const db = {}', 'Object.assign(db, { id })', 'return db.id === id'],
@@ -110,6 +116,28 @@ test('names the code that writes, and its line', () => {
     code: 'this.rows.push',
     location: { line: 1 },
   })
+})
+
+const SHARED = `const OK = { code: 200, tags: [] }; const STATUS = { ok: 'ok' }; const NONE = []; const ALL = [OK]
+class Reply { constructor(public status) {} refuse() { this.status = 'refused' } }`.replace('\n', '; ')
+
+test.for([
+  "const reply = { status: STATUS.ok }; reply.status = 'refused'",
+  'const reply = { code: OK.code }; reply.code++; reply.code += 1; delete reply.code',
+  'const reply = { ...OK }; reply[id] = 1',
+  "const pair = [STATUS.ok, OK]; pair[0] = 'refused'; [pair[0], pair[1]] = [pair[1], pair[0]]",
+  'const reply = { body: OK }; reply.body = null',
+  'const reply = new Reply(STATUS.ok); reply.refuse()',
+  'const refuse = (it) => { it.status = 1 }; refuse({ status: STATUS.ok }); const reply = { status: STATUS.ok }; refuse(reply)',
+  'let reply = OK; reply = { ...reply }; reply.code = 500',
+  'let tags = NONE; if (id) { tags = [...tags]; const own = tags; own.push(id) }',
+  'const edit = (it) => { it = { ...it }; it.code = 500 }; edit(OK)',
+  'const reply = { tags: NONE }; reply.tags = [...reply.tags]; reply.tags.push(id)',
+  'const reply = { tags: NONE }; reply.tags = []; const tags = reply.tags; tags.push(id)',
+  'const reply = OK && { ...OK }; reply.code = 500',
+  'for (const reply of Array.from(ALL, (each) => ({ ...each }))) reply.code = 500',
+])('a write to a local value is none to the constants that it was made from: %s', (step) => {
+  expect(writeOf(SHARED, step, 'return [STATUS.ok, OK.code, OK.tags, NONE.length].includes(id)')).toBeUndefined()
 })
 
 const MEMO = 'const memo = new Map(); const slow = (n) => n * n'
