@@ -20,6 +20,7 @@ export class WatchedValues {
   /** One proxy per value, so that `===` between two values of a view is unaffected. */
   readonly #proxies = new WeakMap<object, object>()
   #eventProxies = new WeakMap<object, object>()
+  readonly #events = new WeakSet<object>()
 
   /** Returns a watched deep copy of a value that never changes. */
   watch<T>(value: T, shape: Shape): T {
@@ -30,7 +31,16 @@ export class WatchedValues {
 
   /** Like `watch`, for an event of a history. */
   watchEvent<T extends object>(event: T, shape: Shape): T {
-    return (this.#eventProxies.get(event) ?? this.#copy(event, shape, this.#eventProxies)) as T
+    const known = this.#eventProxies.get(event)
+    if (known !== undefined) return known as T
+    const proxy = this.#copy(event, shape, this.#eventProxies)
+    this.#events.add(proxy)
+    return proxy as T
+  }
+
+  /** Whether `watchEvent` has returned this object. */
+  isEvent(value: object): boolean {
+    return this.#events.has(value)
   }
 
   /** Gives every event a new proxy from now on. Their parts keep theirs. */

@@ -277,12 +277,22 @@ export const checks = suite(twins, [${properties}])`
     'v.nodes.worker.every((a) => v.nodes.worker.every((b) => a === b || a.rows.size !== b.rows.size))',
     '{ for (const a of v.history) for (const b of v.history) if (a !== b && a.type === b.type) return false; return true }',
     'v.history.every((event, i, all) => all.indexOf(event) === i)',
-    'new Set(v.history).size === v.history.length',
+    'new Set(v.nodes.worker).size === v.nodes.worker.length',
     'v.nodes.worker.every(({ rows }) => rows.every((a) => rows.every((b) => a === b || a.id !== b.id)))',
     'v.inFlight.map((each) => each.message).every((a, _, all) => !all.some((b) => b !== a && a.type === b.type))',
   ])('do not hide a duplicate: %s', async (body) => {
     const { code, stderr } = await run(twins(`always('tested', (v) => ${body})`))
     expect(code, stderr).toBe(1)
+  })
+
+  test('are separate members of a Set, and keys of a Map, if they are events', async () => {
+    const properties = [
+      'new Set(v.history).size === v.history.length',
+      'new Set([...v.history, ...v.history.filter(Boolean)]).size === v.history.length',
+      '[...new Map(v.history.map((event, i) => [event, i])).values()].every((at, i) => at === i)',
+    ].map((body, i) => `always('property ${i}', (v) => ${body})`)
+    const { code, stdout, stderr } = await run(twins(properties.join(',\n')))
+    expect(code, stdout + stderr).toBe(0)
   })
 
   test('keep their identity from one read to the next', async () => {
