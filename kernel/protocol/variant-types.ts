@@ -15,6 +15,7 @@ import type {
   TimerNameOf,
   TimerOf,
   VocabularyShape,
+  WithTag,
 } from '../vocabulary/vocabulary.js'
 
 /**
@@ -33,9 +34,9 @@ type RolePatch<V extends VocabularyShape, S, Result> = Readonly<
   readonly invoke?: { readonly [F in OperationOf<V>['f']]?: Handler<V, S, Invocation<V, F>, Result> }
   readonly receive?: { readonly [T in MessageOf<V>['type']]?: Handler<V, S, Received<V, T>, Result> }
   readonly timeout?: {
-    readonly [T in TimerNameOf<V>]?: [Extract<TimerOf<V>, { type: T }>] extends [never]
+    readonly [T in TimerNameOf<V>]?: [WithTag<TimerOf<V>, 'type', T>] extends [never]
       ? (state: S, context: Context<V>) => NextOrChoose<Result>
-      : Handler<V, S, Extract<TimerOf<V>, { type: T }>, Result>
+      : Handler<V, S, WithTag<TimerOf<V>, 'type', T>, Result>
   }
 }
 
@@ -57,9 +58,16 @@ export interface Additions<RoleName extends string = string> {
 
 type Member<T, Key> = Key extends keyof T ? NonNullable<T[Key]> : Record<never, never>
 
-type WithOptionalFields<Message, Added> = Message extends { readonly type: infer Type extends keyof Added }
-  ? Message & Partial<Added[Type]>
-  : Message
+/** A message that is declared for several types is split, since each may get other fields. */
+type WithOptionalFields<Message, Added> = Message extends { readonly type: infer Types }
+  ? [Types & keyof Added] extends [never]
+    ? Message
+    : EachWithOptionalFields<Message, Added, Types>
+  : never
+
+type EachWithOptionalFields<Message, Added, Type> = Type extends keyof Added
+  ? WithTag<Message, 'type', Type> & Partial<Added[Type]>
+  : WithTag<Message, 'type', Type>
 
 type NewMessage<Added, Type> = Type extends keyof Added ? { type: Type } & Added[Type] : never
 

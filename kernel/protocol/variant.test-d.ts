@@ -150,3 +150,42 @@ const withAuditor = audited.protocol({
 })
 suite(withAuditor, inherited)
 suite(withAuditor as never, [always('fits a protocol without types', () => true)])
+
+// Messages, operations and timers that are declared for several names at once have their fields in each handler.
+interface Shared {
+  role: 'store'
+  message: { type: 'put' | 'repair'; cell: number } | { type: 'ask' }
+  operation: { f: 'add' | 'remove'; value: number }
+  timer: { type: 'retry' | 'expire'; attempt: number }
+}
+const shared = vocabulary<Shared>()
+const Store = Record({ cell: 0 })
+const store = shared.role({
+  init: () => Store(),
+  receive: {
+    put: (state, { type, cell }) =>
+      shared.next(state.set('cell', cell), shared.send('store', { type: type satisfies 'put', cell })),
+    // @ts-expect-error the other messages do not get those fields
+    ask: (state, { cell }) => shared.next(state.set('cell', cell)),
+  },
+  invoke: { add: (state, { value }) => shared.next(state.set('cell', value)) },
+  timeout: { retry: (state, { attempt }) => shared.next(state.set('cell', attempt)) },
+})
+const stores = shared.protocol({
+  name: 'stores',
+  roles: { store },
+  cluster: () => ({ store: 1 }),
+  configs: { one: {} },
+  workload: () => [],
+})
+const hinted = vocabularyOf(stores, { messages: { repair: { hint: 0 } } })
+hinted.variant(stores, 'hinted', {
+  store: {
+    receive: {
+      repair: (state, { cell, hint }) => hinted.next(state.set('cell', hint ?? cell)),
+      // @ts-expect-error only a repair has a hint
+      put: (state, { cell, hint }) => hinted.next(state.set('cell', hint ?? cell)),
+    },
+    timeout: { expire: (state, { attempt }) => hinted.next(state.set('cell', attempt)) },
+  },
+})

@@ -106,13 +106,25 @@ export class Choice<S> {
 /** The result of `next(…)` or `choose(…)`. The name appears in compiler errors, where it suggests the fix. */
 export type NextOrChoose<S> = Transition<S> | Choice<S>
 
+/**
+ * The members of `Union` whose `Tag` may be `Name`. Unlike `Extract`, it also finds a member that is declared for several
+ * names, such as `{ type: 'put' | 'repair'; cell: Cell }`, and narrows its tag.
+ */
+export type WithTag<Union, Tag extends string, Name> = Union extends { readonly [Key in Tag]: infer Names }
+  ? [Names] extends [Name]
+    ? Union
+    : [Names & Name] extends [never]
+      ? never
+      : Union & { readonly [Key in Tag]: Name }
+  : never
+
 /** One client operation as its handler sees it. */
-export type Invocation<V extends VocabularyShape, F extends string> = Extract<OperationOf<V>, { f: F }> & {
+export type Invocation<V extends VocabularyShape, F extends string> = WithTag<OperationOf<V>, 'f', F> & {
   readonly id: OpId
   readonly client: string
 }
 /** A message of type `T`, as its handler receives it. */
-export type Received<V extends VocabularyShape, T extends string> = Extract<MessageOf<V>, { type: T }> & {
+export type Received<V extends VocabularyShape, T extends string> = WithTag<MessageOf<V>, 'type', T> & {
   readonly from: NodeId
 }
 /** Any message, as its handler receives it. */
@@ -168,7 +180,7 @@ export interface RoleDefinition<V extends VocabularyShape, S> {
     ) => NextOrChoose<NoInfer<S>>
   }
   /** A handler for each timer; one that carries data is passed to it. When it runs, the timer is no longer set. */
-  timeout?: { readonly [T in TimerNameOf<V>]?: TimeoutHandler<V, NoInfer<S>, Extract<TimerOf<V>, { type: T }>> }
+  timeout?: { readonly [T in TimerNameOf<V>]?: TimeoutHandler<V, NoInfer<S>, WithTag<TimerOf<V>, 'type', T>> }
   /** Runs at restart, on the state that survived. Default: nothing happens. */
   recover?: (state: NoInfer<S>, context: Context<V>) => NextOrChoose<NoInfer<S>>
 }

@@ -1,6 +1,7 @@
 /** The types of a simulated program, inferred from the exports of its file. */
 import type { Map as ImmutableMap, Set as ImmutableSet, List, MapOf, RecordOf } from 'immutable'
 import type { RoleOf } from '../../kernel/index.js'
+import type { WithTag } from '../../kernel/internal.js'
 import type { PollRequest, PollResult } from './services/log/types.js'
 
 declare const methodsOfService: unique symbol
@@ -39,14 +40,14 @@ type CallsOf<Role> =
     : Role extends (context: never) => infer Methods
       ? Awaited<Methods>
       : Role extends RoleOf<readonly [unknown, unknown, unknown, infer Operation extends { f: string }], never, unknown>
-        ? { [F in Operation['f']]: (...fields: FieldArguments<Fields<Extract<Operation, { f: F }>, 'f'>>) => unknown }
+        ? { [F in Operation['f']]: (...fields: FieldArguments<Fields<WithTag<Operation, 'f', F>, 'f'>>) => unknown }
         : never
 
 /** The methods that `send` reaches. At a pure role, these are its messages. */
 type SendsOf<Role> = Role extends ServiceRole<unknown, unknown> | Method
   ? CallsOf<Role>
   : Role extends RoleOf<readonly [unknown, infer Message extends { type: string }, unknown, unknown], never, unknown>
-    ? { [T in Message['type']]: (...fields: FieldArguments<Fields<Extract<Message, { type: T }>, 'type'>>) => unknown }
+    ? { [T in Message['type']]: (...fields: FieldArguments<Fields<WithTag<Message, 'type', T>, 'type'>>) => unknown }
     : never
 
 /** A single node has the name of its role; several are numbered from 1. */
