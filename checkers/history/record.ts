@@ -7,14 +7,15 @@
 import {
   checkOptionNames,
   type EventType,
-  type HistoryEvent,
   sameValue,
   suggestName,
   type Value,
   warnCaller,
 } from '../../kernel/base/index.js'
 import { findStepMismatch } from './completion-steps.js'
+import { RECEIPT_FIELD } from './formats/fields.js'
 import { jsonLine } from './formats/write-json-lines.js'
+import { isSetUpdate } from './receipts.js'
 import { defaultResult, mayBeUnreadRefusal } from './recorded-result.js'
 import { accessTypeOf, isTransaction } from './steps.js'
 
@@ -88,7 +89,7 @@ export function record<Client extends object>(client: Client, options: RecordOpt
 
   const operation = async (call: RecordedCall, invoke: () => unknown): Promise<unknown> => {
     const process = idle.pop() ?? nextProcess()
-    const line = (type: EventType, more: Partial<HistoryEvent>) => {
+    const line = (type: EventType, more: Partial<Parameters<typeof jsonLine>[0]>) => {
       const { f, key } = call
       write(
         jsonLine({
@@ -123,9 +124,11 @@ export function record<Client extends object>(client: Client, options: RecordOpt
       return answer
     }
     if (call.result === undefined && mayBeUnreadRefusal(call.f, call.value, answer)) return giveUp(OUTCOME_UNKNOWN)
-    if (sentSteps === undefined)
-      line('ok', { value: call.result ? call.result(answer) : defaultResult(call.f, call.value, answer) })
-    else {
+    if (call.result !== undefined) line('ok', { value: call.result(answer) })
+    else if (sentSteps === undefined) {
+      const value = defaultResult(call.f, call.value, answer)
+      line('ok', { value, [RECEIPT_FIELD]: value === true && isSetUpdate(call.f) })
+    } else {
       fillsInPlace ||= JSON.stringify(call.value) !== sentSteps
       const steps = repeatsSteps(call.value!, response) ? response : fillsInPlace ? call.value : undefined
       if (steps === undefined) return giveUp(READS_UNKNOWN)

@@ -4,6 +4,7 @@ import { casRegister, checkHistory, linearizable, type SequentialSpecification, 
 import type { History, Value } from './index.js'
 import { readHistory } from './read.js'
 import { type RecordedCall, record } from './record.js'
+import { reject } from './specification.js'
 
 beforeEach(() => void vi.spyOn(process, 'emitWarning').mockImplementation(() => {}))
 afterEach(() => void vi.restoreAllMocks())
@@ -72,10 +73,55 @@ describe.each(RECEIPTS.map((receipt, i) => [i, receipt]))('a write that returns 
   })
 })
 
-test('two additions of one element cannot both return true', async () => {
-  const add = { f: 'add', value: 'a' }
-  expect(await verdictOf(specifications.set(), [add, true], [add, true])).toBe('invalid')
-  expect(await verdictOf(specifications.set(), [add, true], [add, false])).toBe('valid')
+describe('a set that answers true twice for one element', () => {
+  const [add, remove] = [
+    { f: 'add', value: 'a' },
+    { f: 'remove', value: 'a' },
+  ]
+  const setVerdictOf = (...calls: Parameters<typeof historyOf>) => verdictOf(specifications.set(), ...calls)
+
+  test('gives receipts if it never answers false', async () => {
+    expect(await setVerdictOf([add, true], [add, true], [{ f: 'read' }, ['a']])).toBe('valid')
+    expect(await setVerdictOf([add, true], [remove, true], [remove, true], [{ f: 'read' }, []])).toBe('valid')
+    expect(await setVerdictOf([add, true], [add, true], [{ f: 'read' }, []])).toBe('invalid')
+  })
+
+  test('is wrong if it ever answers false, or if `result` gave the answer', async () => {
+    expect(await setVerdictOf([add, true], [add, false])).toBe('valid')
+    expect(await setVerdictOf([add, true], [add, true], [add, false])).toBe('invalid')
+    const mapped = { ...add, result: (count: unknown) => count === 1 }
+    expect(await setVerdictOf([mapped, 1], [mapped, 1])).toBe('invalid')
+  })
+
+  test('is wrong if only concurrent calls do so', async () => {
+    let log = ''
+    const client = record(
+      { run: async (_: RecordedCall) => true },
+      { to: (line) => (log += line), operations: { run: (call: RecordedCall) => call } },
+    )
+    const verdict = () => linearizable(specifications.set()).check(readHistory(log).history).verdict
+    for (const call of [add, remove]) await client.run(call)
+    await Promise.all([client.run(add), client.run(add)])
+    expect(verdict()).toBe('invalid')
+    await client.run(add)
+    expect(verdict()).toBe('valid')
+    expect(readHistory(log).notes).toEqual([expect.stringContaining('results of add are not judged')])
+  })
+
+  test("keeps its answers for a user's specification", async () => {
+    const bag: SequentialSpecification<number> = {
+      name: 'bag',
+      initial: 0,
+      operations: {
+        add: {
+          kind: 'update',
+          step: (size, { output }) => (output === size < 2 ? Math.min(size + 1, 2) : reject('no')),
+        },
+      },
+    }
+    expect(await verdictOf(bag, [add, true], [add, true])).toBe('valid')
+    expect(await verdictOf(bag, [add, true], [add, true], [add, true])).toBe('invalid')
+  })
 })
 
 test('contains is judged by its answer', async () => {

@@ -13,6 +13,9 @@ export const finalFields: readonly string[] = ['final?', 'final']
 /** Matches Jepsen's `seek-to-beginning?` in any spelling. */
 export const isSeekField = (name: string): boolean => plainName(name) === 'seektobeginning'
 
+/** The mark that `record` gives to an answer of `true` which may only acknowledge the call (see `receipts.ts`). */
+export const RECEIPT_FIELD = 'mayBeReceipt'
+
 /** Fields whose absence changes the meaning of an event. */
 const decisive = ['process', 'type', 'f', 'value', 'key'] as const
 
@@ -24,7 +27,7 @@ export function findMisspeltField(name: string, isPresent: (field: string) => bo
 
 /** Whether an unknown field resembles no known field, regardless of which are present. */
 export function isUnrelatedField(name: string): boolean {
-  if (finalFields.includes(name) || isSeekField(name) || isOutcomeField(name)) return false
+  if (finalFields.includes(name) || isSeekField(name) || isOutcomeField(name) || name === RECEIPT_FIELD) return false
   return findMisspeltField(name, () => false) === undefined
 }
 

@@ -13,6 +13,7 @@ import {
   findMisspeltField,
   isSeekField,
   isUnrelatedField,
+  RECEIPT_FIELD,
 } from './fields.js'
 import { type JsonObject, offsetOf, parseHistoryJson, parseObject, wrongField } from './json-object.js'
 import { findNotFoundReason } from './not-found-fields.js'
@@ -50,6 +51,8 @@ export class JsonEvents {
   #hasNames = false
   #hasUnreadTimes = false
   declaredDefaults: FormatDefaults | undefined
+  /** The names of the operations whose `true` is marked as a possible receipt. */
+  readonly mayGiveReceipts = new Set<string>()
 
   /** With `isTimed`, a decreasing timestamp is an error unless an index gives the order. */
   constructor(
@@ -120,6 +123,7 @@ export class JsonEvents {
       ...(fields.some(([name, each]) => each === true && isSeekField(name)) ? { seekToBeginning: true } : {}),
     }
     if (!this.collector.take({ process: process ?? 0, ...event }, line.number)) return
+    if (object[RECEIPT_FIELD] === true) this.mayGiveReceipts.add(f)
     this.collector.verifyOutcome(fields, { f, type, result: value, error: event.error, line: line.number })
     if (typeof process === 'string') this.#scanner.registerClient(JSON.stringify(process), process)
   }

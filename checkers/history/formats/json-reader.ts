@@ -9,6 +9,7 @@ import { showValue } from '../../../kernel/base/index.js'
 import { eachForm } from '../bytes/forms.js'
 import { eachLine } from '../bytes/lines.js'
 import { HistoryError } from '../error.js'
+import { dropReceipts } from '../receipts.js'
 import { Collector, type ReaderOptions, type Recorded, type RecordedHistory } from '../recorded.js'
 import { decodeText, peek, type Source, type SourceLine, sourceLocation } from '../source.js'
 import { addInvocations } from './completions.js'
@@ -135,6 +136,7 @@ class JsonReader {
       if (assumed !== undefined) collector.note(assumed)
       splitPairs(collector, false)
     }
+    for (const f of events.mayGiveReceipts) dropReceipts(collector, f)
     return collector.finish((table) => {
       const model = declaredDefaults?.model ?? suggestedModel(table)
       return { ...declaredDefaults, ...(model === undefined ? {} : { model }) }

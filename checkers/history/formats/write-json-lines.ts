@@ -3,7 +3,7 @@
 import type { History, HistoryEvent, Value } from '../../../kernel/base/index.js'
 import { HistoryError } from '../error.js'
 import type { Annotation } from '../recorded.js'
-import { findInexactValue } from './fields.js'
+import { findInexactValue, RECEIPT_FIELD } from './fields.js'
 
 /** Formats a history with one newline-terminated event per line. `readHistory` reads it back unchanged. */
 export function writeJsonLines(history: History): string {
@@ -15,7 +15,7 @@ export function writeJsonLines(history: History): string {
  * produce equal text.
  * @throws HistoryError for a number that JSON cannot represent exactly
  */
-export function jsonLine(event: HistoryEvent): string {
+export function jsonLine(event: HistoryEvent & { readonly [RECEIPT_FIELD]?: boolean }): string {
   const { process, type, f, key, value, time, node, error, final, seekToBeginning } = event
   return `${JSON.stringify({
     process,
@@ -28,6 +28,7 @@ export function jsonLine(event: HistoryEvent): string {
     ...(error === undefined ? {} : { error }),
     ...(final ? { final } : {}),
     ...(seekToBeginning ? { seekToBeginning } : {}),
+    ...(event[RECEIPT_FIELD] ? { [RECEIPT_FIELD]: true } : {}),
   })}\n`
 }
 
