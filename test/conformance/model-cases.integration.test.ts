@@ -19,6 +19,7 @@ const SUBJECTS = [
   'proofs',
   'raft',
   'reports',
+  'rules',
   'scenarios',
   'sentences',
   'steps',
