@@ -68,11 +68,11 @@ export class MachineDialect implements ScriptDialect {
     return events.filter((event) => labels.has(this.#messageOf(event).label))
   }
 
-  /** Every action is always in flight. */
   pendingTimers(): string[] {
     return []
   }
 
+  /** Every action is always in flight. */
   keyOf(state: State): string {
     return String(state[0])
   }
