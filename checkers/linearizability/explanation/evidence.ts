@@ -116,6 +116,8 @@ export interface Core {
   readonly history: History
   /** For each event, its position in the whole history. */
   readonly positions: readonly number[]
+  /** @internal Set if shrinking failed, so that the core has all operations. */
+  readonly warning?: string
 }
 
 export interface NotLinearizableEvidence {
@@ -162,10 +164,11 @@ function textOf<State>(specification: SequentialSpecification<State>, operation:
 }
 
 export function stateText<State>(specification: SequentialSpecification<State>, state: State): string {
-  return (
-    tryExplaining(specification, () => specification.describeState?.(state)) ??
-    `the ${specification.name} holds ${showState(state)}`
-  )
+  const described = tryExplaining(specification, () => specification.describeState?.(state))
+  if (described !== undefined) return described
+  // A state with a cycle has no JSON form. It is not plain data, so the search has required a key for it.
+  const shown = tryExplaining(specification, () => showState(state)) ?? specification.stateKey?.(state)
+  return `the ${specification.name} holds ${shown}`
 }
 
 /** Formats plain data as a value, and other states by their own string form or else their fields. */
