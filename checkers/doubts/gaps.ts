@@ -37,7 +37,7 @@ export function findGap(checked: CheckedHistory, checker: string): string | unde
   return gap === undefined ? undefined : `no violation was found, but ${gap}`
 }
 
-const SPLIT_CLIENTS = "the order of a client's operations was not checked where one was still open"
+const SPLIT_CLIENTS = "the order of a client's operations was not checked where one was still open, or names no client"
 
 /** What a user's specification did not get. With a built-in one, an unmodelled history is not checked at all. */
 function findLoss({ findOwnDoubt, view, defaults: { unmodelled } }: CheckedHistory): string | undefined {

@@ -168,3 +168,36 @@ describe('a timed file in which only some operations have a client', () => {
     expect(await verdict(readBy(''), { check: 'sequential' })).toBe('unknown')
   })
 })
+
+describe('events of which only some name a client', () => {
+  const table = (...rows: readonly string[]): string => `process,type,f,value\n${rows.join('\n')}\n`
+  const written = [',invoke,write,1', ',ok,write,1', '0,invoke,read,', '0,ok,read,1']
+
+  test('are not taken for one client', async () => {
+    const text = table(...written, ',invoke,read,', ',ok,read,')
+    expect(await verdict(text, { check: 'sequential' })).toBe('unknown')
+    expect(await verdict(text)).toBe('invalid')
+  })
+
+  test('do not end a named client with their timeout', async () => {
+    expect(await verdict(table(',invoke,write,2', ',info,write,2', ...written))).toBe('valid')
+  })
+})
+
+describe("a report of etcd's tests", () => {
+  const put = (value: string, call: number, output: object) => ({
+    ClientId: 1,
+    Input: { Type: 'txn', Txn: { OperationsOnSuccess: [{ Type: 'put-operation', Put: { Key: 'a', Value: { Value: value } } }] } },
+    Call: call,
+    Output: output,
+    Return: call + 1,
+  })
+  const at = (revision: number) => ({ Txn: { Results: [{}] }, Revision: revision })
+  const timeout = { Error: 'context deadline exceeded' }
+
+  test('is unknown if its first revision needs an earlier write, which a later timeout cannot be', async () => {
+    expect(await verdict(jsonLines([put('v1', 1, at(3)), put('v2', 5, timeout)]))).toBe('unknown')
+    expect(await verdict(jsonLines([put('v1', 1, timeout), put('v2', 5, at(3))]))).toBe('valid')
+    expect(await verdict(jsonLines([put('v1', 1, at(3)), put('v2', 5, at(2))]))).toBe('invalid')
+  })
+})

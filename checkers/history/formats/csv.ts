@@ -67,6 +67,8 @@ class TableReader {
   #hasUnreadTimes = false
   /** Whether any event names its client. */
   #hasProcesses = false
+  /** The number of operations that have begun with an empty cell for their client. */
+  #unnamedOperations = 0
   #outcomeColumns: readonly number[] = []
   #otherColumns: readonly number[] = []
   readonly #outcomes: OutcomeReader
@@ -111,7 +113,7 @@ class TableReader {
         ...(model === undefined ? {} : { model }),
         ...(unmodelled === undefined || this.#ownColumns ? {} : { unmodelled }),
         ...(ambiguousOutcome === undefined ? {} : { ambiguousOutcome }),
-        ...(this.#operations.hasSplitClients ? { splitClients: true } : {}),
+        ...(this.#operations.hasSplitClients || (this.#hasProcesses && this.#unnamedOperations > 0) ? { splitClients: true } : {}),
       }
     })
   }
@@ -223,7 +225,7 @@ class TableReader {
     const process = this.#value(row, cells.process)
     const isClient = this.#collector.take(
       {
-        process: process ?? 0,
+        process: process ?? this.#unnamedClient(type),
         type,
         f,
         value,
@@ -239,6 +241,13 @@ class TableReader {
     if (!isClient) return
     this.#hasProcesses ||= process !== undefined
     this.#collector.verifyOutcome(Object.entries(flags), { f, type, result: value, error, line: row.number })
+  }
+
+  /** An empty cell beside named clients is no client's name, so each such operation gets one of its own. */
+  #unnamedClient(type: string): Value {
+    if (!this.#header!.columns.includes('process')) return 0
+    if (type === 'invoke') this.#unnamedOperations += 1
+    return `unnamed ${this.#unnamedOperations}`
   }
 
   #operation(row: SourceLine, cells: Cells, flags: Flags): void {

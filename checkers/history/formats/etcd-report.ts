@@ -37,7 +37,7 @@ export function readEtcdReport(sources: readonly Source[], report: Source, optio
   const collector = new Collector(etcdReport.name, report)
   const operations = new TimedOperations(collector.table)
   const times = new Times()
-  const revisions = { min: Number.POSITIVE_INFINITY, max: 1, writes: 0, unfinishedWrites: 0 }
+  const calls: RevisionedCall[] = []
   const origins: string[] = []
   let unmodelled: string | undefined
   for (const source of sources) {
@@ -52,16 +52,13 @@ export function readEtcdReport(sources: readonly Source[], report: Source, optio
       const type = output !== undefined ? 'ok' : isRead ? 'fail' : 'info'
       operations.add({ process, f, input, output: output ?? null, type, start, end, line })
       clients.add(process)
-      if (revision > 0) revisions.min = Math.min(revisions.min, revision)
-      revisions.max = Math.max(revisions.max, revision)
-      if (mayWrite) revisions.writes += 1
-      if (mayWrite && type === 'info') revisions.unfinishedWrites += 1
+      calls.push({ start, end, revision, mayWrite })
     })
     origins.push(`${ETCD_CLIENT_FILE.exec(source.file ?? '')?.[1]} has ${showValue([...clients])}`)
   }
-  const { min, max, writes, unfinishedWrites } = revisions
-  if (Number.isFinite(min) && min > 2 + unfinishedWrites)
-    unmodelled ??= `the lowest revision is ${min}: the store was not empty at the start, or clients are missing`
+  unmodelled ??= findEarlierWrites(calls)
+  const max = calls.reduce((highest, { revision }) => Math.max(highest, revision), 1)
+  const writes = calls.filter(({ mayWrite }) => mayWrite).length
   if (max > 1 + writes) {
     const gap = `revision ${max} needs more writes than the ${writes} recorded`
     if (sources.length === 1) unmodelled ??= `${gap}; name the report's folder with all clients`
@@ -75,4 +72,27 @@ export function readEtcdReport(sources: readonly Source[], report: Source, optio
     ...(unmodelled === undefined ? {} : { unmodelled }),
     ...(operations.hasSplitClients ? { splitClients: true } : {}),
   }))
+}
+
+interface RevisionedCall {
+  readonly start: number
+  readonly end: number
+  /** That of the response, or 0 without one. */
+  readonly revision: number
+  readonly mayWrite: boolean
+}
+
+/**
+ * An empty store has revision 1. Only writes that began before the lowest revision was first returned can have raised it:
+ * any number without a response, and one that returned that revision itself.
+ */
+function findEarlierWrites(calls: readonly RevisionedCall[]): string | undefined {
+  const answered = calls.filter(({ revision }) => revision > 0)
+  if (answered.length === 0) return undefined
+  const lowest = answered.reduce((a, b) => ((b.revision - a.revision || b.end - a.end) < 0 ? b : a))
+  const before = calls.filter(({ start, mayWrite }) => mayWrite && start <= lowest.end)
+  const unanswered = before.filter(({ revision }) => revision <= 0).length
+  const own = before.some(({ revision }) => revision === lowest.revision) ? 1 : 0
+  if (lowest.revision <= 1 + unanswered + own) return undefined
+  return `the lowest revision is ${lowest.revision}: the store was not empty at the start, or clients are missing`
 }
