@@ -68,6 +68,10 @@ export class MachineDialect implements ScriptDialect {
     return events.filter((event) => labels.has(this.#messageOf(event).label))
   }
 
+  pendingTimers(): string[] {
+    return []
+  }
+
   /** Every action is always in flight. */
   keyOf(state: State): string {
     return String(state[0])

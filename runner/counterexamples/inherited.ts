@@ -1,4 +1,7 @@
-/** Settles inherited expectations once the verdicts are known: they permit the base's violations, and require none. */
+/**
+ * Settles inherited expectations once the verdicts are known. They permit the base's violations, and require none,
+ * except that what the base rules out must stay impossible.
+ */
 import type { PropertyVerdict } from '../../explore/index.js'
 import {
   acceptsConfig,
@@ -14,6 +17,7 @@ import {
   baseOfProperty,
   hasSameCode,
   isInheritedByChangedCode,
+  isViolationAGuarantee,
   originalOfCopy,
   type PropertyBase,
 } from '../../properties/kinds/origin/index.js'
@@ -102,7 +106,9 @@ function inheritedExpectation(
 ): InheritedExpectation | undefined {
   const base = excusingBase(target, name)
   if (base === undefined || verdict === 'unknown') return undefined
-  const declared = expectationAt(target, propertyNamed(target, name)!)
+  const property = propertyNamed(target, name)!
+  if (verdict === 'valid' && isViolationAGuarantee(property)) return undefined
+  const declared = expectationAt(target, property)
   const because = expectedReason(declared)
   const common = { from: protocolName(base.protocol), ...(because !== undefined && { because }) }
   if (verdict === 'valid') return requiredOutcome(declared) === null ? undefined : { ...common, status: 'not-violated' }
