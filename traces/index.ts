@@ -16,6 +16,7 @@ export { commandLine } from './command.js'
 export { entryName } from './entries.js'
 export { describeModelError } from './error-steps.js'
 export { parseTrace, TraceFileError } from './file/index.js'
+export { freeTimerFiredBy } from './free-timers.js'
 export { findTitle, isJudgedOnAnyRun, propertyTitle, type TraceProperty, traceProperty } from './property.js'
 export {
   recordDraft,

@@ -3,12 +3,12 @@
  * were written without them, so neither may keep them from firing.
  */
 import type { Bounds, ErasedProtocol } from './protocol.js'
+import { handledBy, namesOnlyIn, renamedRoles } from './renames.js'
 
 /** An enumerable key, so that `{ ...definition }` keeps the base. */
 const TIMER_BASE = Symbol.for('faultline.timerBase')
 
-interface TimerBase extends Pick<ErasedProtocol, 'bounds'> {
-  readonly timers: readonly string[]
+interface TimerBase extends Pick<ErasedProtocol, 'bounds' | 'roles'> {
   /** A copy has functions of its own, so its bound is recognised by its value. */
   readonly isCopy: boolean
 }
@@ -16,31 +16,70 @@ interface TimerBase extends Pick<ErasedProtocol, 'bounds'> {
 const timerBaseOf = (definition: ErasedProtocol): TimerBase | undefined =>
   (definition as { [TIMER_BASE]?: TimerBase })[TIMER_BASE]
 
-export const timerNamesOf = ({ roles }: ErasedProtocol): string[] =>
+export const timerNamesOf = ({ roles }: Pick<ErasedProtocol, 'roles'>): string[] =>
   [...new Set(Object.values(roles).flatMap(({ definition }) => Object.keys(definition.timeout ?? {})))].sort()
+
+/** Two roles may use one name for unrelated timers. */
+export interface RoleTimer {
+  readonly role: string
+  readonly name: string
+}
+
+export const timersOf = ({ roles }: Pick<ErasedProtocol, 'roles'>): RoleTimer[] =>
+  Object.keys(roles).flatMap((role) => handledBy(roles, role, 'timeout').map((name) => ({ role, name })))
+
+export const hasTimer = (timers: readonly RoleTimer[], role: string, name: string): boolean =>
+  timers.some((timer) => timer.role === role && timer.name === name)
+
+/**
+ * A role's new timers are taken for renamed ones if it lacks as many of the base's. If it has more, any of them may be the added
+ * one, so all count as added: a timer that fires too often can cause a false alarm, but one that never fires hides bugs.
+ */
+function timersAddedTo(base: ErasedProtocol['roles'], own: ErasedProtocol['roles']): RoleTimer[] {
+  const formerRoles = renamedRoles(own, base)
+  return Object.keys(own).flatMap((role) => {
+    const [now, before] = [handledBy(own, role, 'timeout'), handledBy(base, formerRoles.get(role) ?? role, 'timeout')]
+    return now.length > before.length ? namesOnlyIn(now, before).map((name) => ({ role, name })) : []
+  })
+}
 
 /** Records the base of a changed definition, if that adds timers. A variant of such a definition keeps the first base. */
 export function noteAddedTimers(changed: ErasedProtocol, base: ErasedProtocol, kind: 'variant' | 'copy'): void {
-  const [own, timers] = [timerNamesOf(changed), timerNamesOf(base)]
-  // If a timer of the base is missing, a new name may be that timer.
-  const isExtension = own.length > timers.length && timers.every((name) => own.includes(name))
-  if (!isExtension || changed.runtime !== undefined || timerBaseOf(base) !== undefined) return
-  const timerBase: TimerBase = { timers, isCopy: kind === 'copy', ...(base.bounds && { bounds: base.bounds }) }
+  const { roles, bounds } = base
+  if (changed.runtime !== undefined || timerBaseOf(base) !== undefined) return
+  if (timersAddedTo(roles, changed.roles).length === 0) return
+  const timerBase: TimerBase = { roles, isCopy: kind === 'copy', ...(bounds && { bounds }) }
   Object.assign(changed, { [TIMER_BASE]: timerBase })
 }
 
-/** Returns the sorted names of the timers that the base lacks. */
-export function addedTimersOf(definition: ErasedProtocol): string[] {
+export function addedRoleTimersOf(definition: ErasedProtocol): RoleTimer[] {
   const base = timerBaseOf(definition)
-  return base === undefined ? [] : timerNamesOf(definition).filter((name) => !base.timers.includes(name))
+  return base === undefined ? [] : timersAddedTo(base.roles, definition.roles)
 }
+
+/** Returns sorted names for some timers of a definition. One whose name a timer outside of them has too is written `role.name`. */
+export function timerLabels(definition: ErasedProtocol, timers: readonly RoleTimer[]): string[] {
+  const others = timersOf(definition).filter(({ role, name }) => !hasTimer(timers, role, name))
+  const labels = timers.map(({ role, name }) =>
+    others.some((other) => other.name === name) ? `${role}.${name}` : name,
+  )
+  return [...new Set(labels)].sort()
+}
+
+/** The labels of the timers that the base lacks. */
+export const addedTimersOf = (definition: ErasedProtocol): string[] =>
+  timerLabels(definition, addedRoleTimersOf(definition))
+
+/** Whether a role adds a timer with a name that another role has in the base. */
+export const reusesTimerName = (definition: ErasedProtocol): boolean =>
+  addedRoleTimersOf(definition).some(({ name }) => timerNamesOf(timerBaseOf(definition)!).includes(name))
 
 /** Whether the definition adds timers, and `limit` is the bound on timeouts that its base declares for other ones. */
 export function inheritsTimeoutBound(definition: ErasedProtocol, config: object, limit: number): boolean {
   const base = timerBaseOf(definition)
   if (base === undefined) return false
   // If the base has no timer, its bound can only have been meant for the added ones.
-  if (base.timers.length === 0) return false
+  if (timerNamesOf(base).length === 0) return false
   if (!base.isCopy) return definition.bounds === base.bounds
   try {
     const bounds = typeof base.bounds === 'function' ? (base.bounds(config as never) as Bounds) : base.bounds
@@ -59,7 +98,9 @@ export function noteFairness(fairness: object, definition: ErasedProtocol): void
 }
 
 /** Returns the added timers that a declaration of fairness could not name, because it also serves a protocol without them. */
-export function timersUnknownTo(fairness: object, definition: ErasedProtocol): string[] {
+export function timersUnknownTo(fairness: object, definition: ErasedProtocol): RoleTimer[] {
   const users = [...(fairnessUsers.get(fairness) ?? [])]
-  return addedTimersOf(definition).filter((name) => users.some((user) => !timerNamesOf(user).includes(name)))
+  return addedRoleTimersOf(definition).filter(({ role, name }) =>
+    users.some((user) => !hasTimer(timersOf(user), role, name)),
+  )
 }

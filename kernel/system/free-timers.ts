@@ -3,21 +3,29 @@
  * that was meant for retries or elections. But a retry spends it like any other, or the search would never end.
  */
 import { catchModelError } from '../base/catch-model-error.js'
+import { addedRoleTimersOf, hasTimer, type RoleTimer, timerLabels } from '../protocol/added-timers.js'
+import type { ErasedProtocol } from '../protocol/protocol.js'
 import type { Reaction, Reactions } from './reactions.js'
 import { STIMULUS, stimulusOf } from './stimuli.js'
 
 export class FreeTimers {
+  /** As reports and traces write them. */
+  readonly names: readonly string[]
+  readonly #added: readonly RoleTimer[]
   /** Whether a firing is a retry, by the id of its first reaction. */
   readonly #isRetry = new Map<number, boolean>()
 
   constructor(
-    readonly names: readonly string[],
+    definition: ErasedProtocol,
     private readonly reactions: Reactions,
-  ) {}
+  ) {
+    this.#added = addedRoleTimersOf(definition)
+    this.names = timerLabels(definition, this.#added)
+  }
 
   /** Whether a timer that is set in this local state fires without spending a timeout. It may call the timer's handler. */
   has(local: number, timer: number, now: number): boolean {
-    if (!this.#isAdded(timer)) return false
+    if (!this.#isAdded(local, timer)) return false
     const { reactions } = this
     // A handler that fails must fire, so that the failure is reported.
     const isRetry = catchModelError(() => {
@@ -30,15 +38,16 @@ export class FreeTimers {
     return isRetry !== true
   }
 
-  #isAdded(timer: number): boolean {
-    return this.names.includes(this.reactions.cluster.timers.nameOf(timer))
+  #isAdded(local: number, timer: number): boolean {
+    const { cluster, locals } = this.reactions
+    return hasTimer(this.#added, cluster.nodes[locals.nodeOf(local)]!.role, cluster.timers.nameOf(timer))
   }
 
   /** Whether the reaction leaves its node's state unchanged, and sets an added timer. */
   #retries({ before, after }: Reaction, fired: number): boolean {
     const { locals, cluster } = this.reactions
     const waiting = cluster.timers.in(locals.timersOf(before)).filter((timer) => timer !== fired)
-    const isSetAnew = (timer: number): boolean => this.#isAdded(timer) && !waiting.includes(timer)
+    const isSetAnew = (timer: number): boolean => this.#isAdded(before, timer) && !waiting.includes(timer)
     return locals.sameState(before, after) && cluster.timers.in(locals.timersOf(after)).some(isSetAnew)
   }
 }

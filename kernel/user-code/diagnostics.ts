@@ -29,6 +29,7 @@ export type WarningCode =
   | 'dropped-update'
   | 'environment'
   | 'merged-values'
+  | 'missing-property'
   | 'misspelt-text'
   | 'never-applies'
   | 'caught-anyway'
@@ -64,7 +65,12 @@ export const makeWarning = (code: WarningCode, message: string, { file, line }: 
   line,
 })
 
-const NOTE_CODES: readonly WarningCode[] = [...ASSUMPTION_CODES, 'progress-bound', 'smaller-configuration']
+const NOTE_CODES: readonly WarningCode[] = [
+  ...ASSUMPTION_CODES,
+  'missing-property',
+  'progress-bound',
+  'smaller-configuration',
+]
 
 export const formatWarning = ({ code, file, line, message }: ModelWarning): string =>
   `${NOTE_CODES.includes(code) ? 'note' : 'warning'}: ${file === '' ? '' : `${file}:${line}: `}${message}`

@@ -7,22 +7,25 @@ import {
   acceptsConfig,
   type BaseComparison,
   type InheritedExpectation,
+  renamesOf,
 } from '../../explore/verdicts/inherited/index.js'
 import { getOrInsert } from '../../kernel/base/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { isShipped, predicateOf, protocolName } from '../../kernel/index.js'
 import type { AnyProperty, Suite } from '../../properties/index.js'
 import {
+  expectedIn,
   expectedReason,
   hasStrictExpectation,
   isViolationAGuarantee,
   requiredOutcome,
+  withSearchedFaults,
 } from '../../properties/internal.js'
 import {
   baseOfProperty,
   hasSameCode,
   isInheritedByChangedCode,
-  originalOfCopy,
+  originalsOfProperty,
   type PropertyBase,
 } from '../../properties/kinds/origin/index.js'
 import { expectationAt, expectedViolationReason, type Target } from '../loading/targets.js'
@@ -46,19 +49,26 @@ function findExcusingBase(target: Target, name: string): PropertyBase | null {
   const property = propertyNamed(target, name)
   const base = property && target.caughtBy === null ? baseOfProperty(target.suite, property) : undefined
   if (property === undefined || base === undefined || expectationAt(target, property).type === 'holds') return null
-  return base.copiedSuite === undefined || isCopiedExpectation(target, base.copiedSuite, base.property) ? base : null
+  const { copiedSuite, candidates = [base.property] } = base
+  if (copiedSuite === undefined) return base
+  return candidates.some((original) => isCopiedExpectation(target, copiedSuite, original)) ? base : null
 }
 
 /** A copy's expectation is its author's own where the shipped suite has none, or cannot have the configuration. */
 function isCopiedExpectation(target: Target, shipped: Suite, property: AnyProperty): boolean {
-  const { config, protocol } = target
-  const hasNamesake = typeof config === 'string' && Object.hasOwn(shipped.protocol.definition.configs, config)
-  const fields = typeof config === 'string' ? protocol.definition.configs[config]! : config
-  const expectsViolation = (suite: Suite): boolean =>
-    expectedReason(expectationAt({ ...target, suite }, property)) !== undefined
+  const { config, protocol, exhaustive } = target
+  const { configs } = protocol.definition
+  const renames = renamesOf(protocol, shipped.protocol)
+  const isNamed = typeof config === 'string'
+  const name = isNamed ? renames.configNameInBase(config) : undefined
+  const namesake = isNamed ? renames.namesakeOf(config) : undefined
+  const fields = renames.configInBase(isNamed ? configs[config]! : { ...Object.values(configs)[0], ...config })
+  const expectsViolation = (values: object): boolean =>
+    expectedReason(expectedIn(shipped, property, { name, config: withSearchedFaults(values, exhaustive) })) !==
+    undefined
   try {
-    if (hasNamesake && expectsViolation(shipped)) return true
-    return acceptsConfig(shipped.protocol, fields) && expectsViolation({ ...shipped, protocol })
+    if (namesake !== undefined && expectsViolation(namesake)) return true
+    return acceptsConfig(shipped.protocol, fields) && expectsViolation(fields)
   } catch {
     // The shipped expectation reads a field that the copy has removed, so it says nothing about this configuration.
     return false
@@ -111,7 +121,8 @@ function inheritedExpectation(
   const base = excusingBase(target, name)
   if (base === undefined || verdict === 'unknown') return undefined
   const property = propertyNamed(target, name)!
-  if (verdict === 'valid' && isViolationAGuarantee(property)) return undefined
+  // An expectation that may be the user's own still requires its violation.
+  if (verdict === 'valid' && (isViolationAGuarantee(property) || base.candidates !== undefined)) return undefined
   const declared = expectationAt(target, property)
   const because = expectedReason(declared)
   const common = { from: protocolName(base.protocol), ...(because !== undefined && { because }) }
@@ -157,7 +168,7 @@ export function isInheritedGuarantee(target: Target, name: string): boolean {
   const { suite } = target
   const property = propertyNamed(target, name)
   if (property === undefined || property.lemma) return false
-  if (originalOfCopy(suite)?.properties.some((each) => each.name === name)) return true
+  if (originalsOfProperty(suite, name).length > 0) return true
   return (
     suite.protocol.variant !== null && (isShipped(predicateOf(property)) || isInheritedByChangedCode(suite, property))
   )

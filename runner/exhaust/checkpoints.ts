@@ -15,6 +15,7 @@ import {
   IMAGE_VERSION,
   ModelMismatch,
 } from '../../explore/exhaustive/index.js'
+import { reusesTimerName } from '../../kernel/internal.js'
 import { type Cluster, duplicatesOnFifoLinks } from '../../kernel/system/index.js'
 import { UsageError } from '../platform/errors.js'
 import { writeBytes } from '../platform/files.js'
@@ -40,6 +41,10 @@ const CORRECTIONS: readonly { readonly affects: (cluster: Cluster) => boolean; r
   {
     affects: duplicatesOnFifoLinks,
     reason: 'its search did not try a duplicate right after its original on a FIFO link',
+  },
+  {
+    affects: ({ protocol, budgets }) => budgets.freeTimers !== undefined && reusesTimerName(protocol.definition),
+    reason: "its search took an added timer for another role's timer of the same name",
   },
 ]
 

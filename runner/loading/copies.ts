@@ -5,10 +5,11 @@ import { getOrInsert } from '../../kernel/base/index.js'
 import { isLiveness } from '../../kernel/base/property-kinds/index.js'
 import { declarationOf, loadSource } from '../../kernel/guards/index.js'
 import type { AnyProtocol } from '../../kernel/index.js'
-import { isDefinedByCall, noteAddedTimers, noteFairness } from '../../kernel/internal.js'
+import { handledBy, isDefinedByCall, noteAddedTimers, noteFairness } from '../../kernel/internal.js'
 import { readSourceText } from '../../kernel/user-code/source/index.js'
 import type { Suite } from '../../properties/index.js'
-import { isCopyRegistered, registerCopy } from '../../properties/kinds/origin/index.js'
+import type { Fairness } from '../../properties/internal.js'
+import { isCopyRegistered, originalsOfProperty, registerCopy } from '../../properties/kinds/origin/index.js'
 import { PACKAGE } from '../platform/package-paths.js'
 import { isShippedName } from './model-specifier.js'
 import { shippedSuite } from './shipped.js'
@@ -99,10 +100,23 @@ export async function registerCopies(suites: Map<string, Suite>): Promise<Map<st
 }
 
 /** A fairness that the user has not edited is inherited, like that of a variant. */
-function noteTimersOfCopy(copy: Suite, { protocol: { definition }, properties }: Suite): void {
+function noteTimersOfCopy(copy: Suite, { protocol: { definition } }: Suite): void {
   for (const { protocol } of [copy, ...copy.variants]) noteAddedTimers(protocol.definition, definition, 'copy')
   for (const { name, fairness } of copy.properties.filter(isLiveness)) {
-    const original = properties.filter(isLiveness).find((each) => each.name === name)
-    if (fairness && JSON.stringify(fairness) === JSON.stringify(original?.fairness)) noteFairness(fairness, definition)
+    const originals = originalsOfProperty(copy, name).filter(isLiveness)
+    if (fairness && originals.some((original) => isSameFairness(copy.protocol, fairness, original.fairness)))
+      noteFairness(fairness, definition)
   }
+}
+
+/** Where the shipped fairness names a message or a timer that the copy lacks, the copy's has the new name. */
+function isSameFairness({ definition: { roles } }: AnyProtocol, own: Fairness, shipped: Fairness | undefined): boolean {
+  const handled = Object.keys(roles).flatMap((role) => [
+    ...handledBy(roles, role, 'receive').map((type) => `deliver ${type}`),
+    ...handledBy(roles, role, 'timeout').map((timer) => `timeout ${timer}`),
+  ])
+  const isRenamed = (kind: string): boolean => kind.includes(' ') && !handled.includes(kind)
+  const areSame = (kinds: readonly string[] = [], originals: readonly string[] = []): boolean =>
+    kinds.length === originals.length && originals.every((kind) => kinds.includes(kind) || isRenamed(kind))
+  return shipped !== undefined && areSame(own.weak, shipped.weak) && areSame(own.strong, shipped.strong)
 }

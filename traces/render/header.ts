@@ -2,6 +2,7 @@
 
 import { BUDGETS, eventDefinitionOf, eventOfBudget } from '../../kernel/base/events/index.js'
 import { canonicalText, type Json } from '../../kernel/index.js'
+import { freeTimerFiredBy } from '../free-timers.js'
 import type { Trace, TraceNode } from '../trace.js'
 import { entryLines, type FrameEntry } from './frame.js'
 import { lassoWords } from './lasso.js'
@@ -190,13 +191,14 @@ export function startPhrases(
 }
 
 /** Lists the fault budgets and their use: `budget used: crash 1 of 1 · loss 0 of 2`. */
-export function budgetPhrases({ budgets, freeTimers = [], steps, machine }: Trace): Phrase[] {
+export function budgetPhrases(trace: Trace): Phrase[] {
+  const { budgets, steps, machine } = trace
   // A machine has no budgets: its faults are ordinary actions.
   if (machine) return []
   const used = new Map<string, number>()
   const fired = new Set<string>()
   for (const { event } of steps) {
-    const timer = event.type === 'timeout' && freeTimers.find((name) => event.timer.split('(')[0] === name)
+    const timer = freeTimerFiredBy(trace, event)
     if (timer) fired.add(escapeInvisible(timer))
     else for (const name of eventDefinitionOf(event)?.spends ?? []) used.set(name, (used.get(name) ?? 0) + 1)
   }

@@ -143,7 +143,7 @@ export class StepComparison {
     const result = catchModelError(() => {
       const { unconverted } = this.#values
       const isAddedTimer =
-        stimulusKind(step.stimulus) === STIMULUS.timeout && !this.#hasTimer(stimulusOperand(step.stimulus))
+        stimulusKind(step.stimulus) === STIMULUS.timeout && !this.#hasTimer(step.before, stimulusOperand(step.stimulus))
       const local = this.#localOf(step.before)
       const stimulus = isAddedTimer ? undefined : this.#stimulusOf(step.stimulus, omitted)
       if (mayWait && this.#values.unconverted > unconverted) return undefined
@@ -172,7 +172,7 @@ export class StepComparison {
     const node = this.#nodes[locals.nodeOf(local)]!
     const timers = cluster.timers
       .in(locals.timersOf(local))
-      .filter((timer) => this.#hasTimer(timer))
+      .filter((timer) => this.#hasTimer(local, timer))
       .reduce((set, timer) => base.cluster.timers.with(set, this.#timerOf(timer), true), 0)
     const state = this.#values.convert(locals.stateOf(local))
     const { buffered } = base.cluster.nodes[node]!.definition
@@ -180,8 +180,13 @@ export class StepComparison {
     return base.locals.idOf(node, state, timers, locals.flagsOf(local), LOCATION, disk)
   }
 
-  #hasTimer(id: number): boolean {
-    return this.#base!.cluster.timers.names.includes(this.own.cluster.timers.nameOf(id))
+  /** The timers that the node of this local state has in the base. */
+  #baseTimersAt(local: number): string[] {
+    return Object.keys(this.#base!.cluster.nodes[this.#nodes[this.own.locals.nodeOf(local)]!]!.definition.timeout ?? {})
+  }
+
+  #hasTimer(local: number, id: number): boolean {
+    return this.#baseTimersAt(local).includes(this.own.cluster.timers.nameOf(id))
   }
 
   #timerOf(id: number): number {
@@ -216,7 +221,7 @@ export class StepComparison {
   #matchOf(step: Reaction, other: Outcome): StepResult {
     const [own, base] = [this.own, this.#base!]
     const [ownDisk, baseDisk] = [own.locals.diskOf(step.after), base.locals.diskOf(other.after)]
-    const { names } = base.cluster.timers
+    const names = this.#baseTimersAt(step.after)
     const isEqual =
       isSame(timersAndResponsesOf(own, step, names), timersAndResponsesOf(base, other, names)) &&
       this.#values.matches(own.locals.stateOf(step.after), base.locals.stateOf(other.after)) &&

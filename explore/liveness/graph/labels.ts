@@ -2,8 +2,8 @@
 
 import { EVENT, KINDS, RECOVERIES } from '../../../kernel/base/events/index.js'
 import { getOrInsert } from '../../../kernel/base/index.js'
-import { kindOf, operandOf, type System, timerOf } from '../../../kernel/index.js'
-import { timersUnknownTo } from '../../../kernel/internal.js'
+import { kindOf, nodeOf, operandOf, type System, timerOf } from '../../../kernel/index.js'
+import { hasTimer, timerLabels, timersOf, timersUnknownTo } from '../../../kernel/internal.js'
 import type { MachineSystem } from '../../../kernel/machine/index.js'
 import { type ActionMessage, START } from '../../../kernel/machine-adapter/internal.js'
 import type { Fairness } from '../../../properties/internal.js'
@@ -30,11 +30,18 @@ export function fairnessOf(
 ): Fairness {
   const { machineIn } = protocol.definition
   if (fairness === undefined) return machineIn ? machineFairness(machineIn(config).system) : PROTOCOL_FAIRNESS
+  const { definition } = protocol
   const { weak = [], strong = [] } = fairness
-  const added = timersUnknownTo(fairness, protocol.definition).map((name) => `timeout ${name}`)
-  return added.length === 0 || [...weak, ...strong].includes('timeout')
-    ? fairness
-    : { ...fairness, weak: [...weak, ...added] }
+  const added = timersUnknownTo(fairness, definition)
+  if (added.length === 0) return fairness
+  const kindsOf = (timers: typeof added): string[] => timerLabels(definition, timers).map((label) => `timeout ${label}`)
+  // The declaration meant the base's timer, and not an added one that has the same name.
+  const withoutAdded = (kind: string): string[] => {
+    const named = timersOf(definition).filter(({ name }) => kind === `timeout ${name}`)
+    return named.length === 0 ? [kind] : kindsOf(named.filter(({ role, name }) => !hasTimer(added, role, name)))
+  }
+  const gained = [...weak, ...strong].includes('timeout') ? [] : kindsOf(added)
+  return { ...fairness, weak: [...weak.flatMap(withoutAdded), ...gained], strong: strong.flatMap(withoutAdded) }
 }
 
 const actionNameOf = (label: string): string => label.replace(/\(.*$/s, '')
@@ -54,9 +61,12 @@ function describeEvent({ messages, cluster, native }: System, event: number): Fa
   if (kind === 'proceed') return { kinds: [kind, ...STEPS], name: kind, isBounded: false }
   const kinds = [kind]
   if (kind === 'deliver') kinds.push(`deliver ${messages.typeOf(operandOf(event))}`)
-  if (kind === 'timeout') kinds.push(`timeout ${cluster.timers.nameOf(timerOf(event))}`)
+  if (kind === 'timeout') {
+    const [{ role }, timer] = [cluster.nodes[nodeOf(event)]!, cluster.timers.nameOf(timerOf(event))]
+    kinds.push(`timeout ${timer}`, `timeout ${role}.${timer}`)
+  }
   const isFault = ![...STEPS, ...RECOVERIES].some((each) => each === kind)
-  return { kinds, name: kinds.at(-1)!, isBounded: kind === 'timeout' || kind === 'tick', isFault }
+  return { kinds, name: kinds[1] ?? kind, isBounded: kind === 'timeout' || kind === 'tick', isFault }
 }
 
 const knownLabels = new WeakMap<System, Map<number, FairnessLabel>>()

@@ -1,25 +1,15 @@
 /** Runs the code of a base in the scenarios of a changed model. */
 import { getOrInsert } from '../../../kernel/base/index.js'
-import {
-  type AnyProtocol,
-  catchModelError,
-  configWith,
-  ModelError,
-  System,
-  type SystemOptions,
-} from '../../../kernel/index.js'
+import { type AnyProtocol, System, type SystemOptions } from '../../../kernel/index.js'
 import { Judge } from '../../judging/judge.js'
+import { acceptsConfig } from './accepts-config.js'
 import { MessageFields } from './message-fields.js'
+import type { Operation } from './operation-pairs.js'
+import { type Renames, renamesOf } from './renames.js'
 import { recordingSettings } from './settings.js'
 
 export const runsRealCode = ({ definition: { runtime, roles } }: AnyProtocol): boolean =>
   runtime !== undefined || Object.values(roles).some(({ definition }) => definition.runtime !== undefined)
-
-/** Whether the protocol allows these values of its own fields. Other fields do not matter to it. */
-export function acceptsConfig({ name, definition }: AnyProtocol, config: object): boolean {
-  const known = Object.entries(config).filter(([field]) => Object.hasOwn(definition.fields ?? {}, field))
-  return !(catchModelError(() => configWith(name, definition, Object.fromEntries(known))) instanceof ModelError)
-}
 
 export class BaseModel {
   /** The fields of the configuration that the base's handlers have read so far. */
@@ -27,13 +17,16 @@ export class BaseModel {
   readonly messageFields = new MessageFields(
     () => new System(this.protocolFor(this.requested), this.optionsFor(this.requested)),
   )
+  readonly renames: Renames
   readonly #judges = new WeakMap<System, Judge>()
 
   /** `requested` is the changed model in the configuration under check. */
   constructor(
     readonly protocol: AnyProtocol,
     private readonly requested: System,
-  ) {}
+  ) {
+    this.renames = renamesOf(requested.cluster.protocol, protocol)
+  }
 
   /** Throws `ModelError` if the base cannot run in the scenario of `changed`. */
   judgeFor(changed: System): Judge {
@@ -49,23 +42,22 @@ export class BaseModel {
     return { faults: timers.names.length === 0 ? others : budgets, checkPurity: false }
   }
 
-  /** The base with one configuration, and with the environment of `changed`, less the roles and operations that it lacks. */
+  /** The base with one configuration, and with the environment of `changed`, less the added roles and operations. */
   protocolFor(changed: System): AnyProtocol {
     const { protocol, config, nodes, workload } = changed.cluster
     const [base, own] = [this.protocol.definition, protocol.definition]
-    const baseConfig = this.#configFor(config)
+    const baseConfig = this.#configFor(this.renames.configInBase(config))
     const countOf = (role: string): number =>
-      Object.hasOwn(own.roles, role)
-        ? nodes.filter((node) => node.role === role).length
+      Object.keys(own.roles).some((each) => this.renames.roleInBase(each) === role)
+        ? nodes.filter((node) => this.renames.roleInBase(node.role) === role).length
         : valueIn<Record<string, number>>(base.cluster, baseConfig)[role]!
-    const isHandled = (operation: unknown): boolean =>
-      Object.values(base.roles).some(({ definition }) => definition.invoke?.[(operation as { f: string }).f])
+    const counterpartsOf = this.renames.operationsInBase(config, this.requested.cluster.configName)
     const operations = (): readonly (readonly unknown[])[] => workload ?? valueIn(own.workload, config)
     const definition = {
       ...base,
       configs: { compared: baseConfig },
       cluster: () => Object.fromEntries(Object.keys(base.roles).map((role) => [role, countOf(role)])),
-      workload: () => operations().map((client) => client.filter(isHandled)),
+      workload: () => operations().map((client) => client.flatMap((each) => counterpartsOf(each as Operation))),
       network: own.network ?? {},
       ...(own.clock && { clock: () => valueIn(own.clock, config) }),
       ...(base.byzantine === undefined && own.byzantine && { byzantine: own.byzantine }),
@@ -76,7 +68,7 @@ export class BaseModel {
   /** The base's configuration of the same name supplies the fields that were removed, or all if it rejects the changed ones. */
   #configFor(config: object): object {
     const { protocol, configName } = this.requested.cluster
-    const namesake = configName === null ? undefined : this.protocol.definition.configs[configName]
+    const namesake = this.renames.namesakeOf(configName)
     if (namesake === undefined) return config
     if (!acceptsConfig(this.protocol, config)) return namesake
     const { configs, fields = {} } = protocol.definition

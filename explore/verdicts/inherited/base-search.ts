@@ -68,7 +68,11 @@ export class BaseSearch {
     const conditions = this.#conditionsOf(violation)
     const isShared = catchModelError(() => {
       const judge = this.base.judgeFor(violation.run.system)
-      const { run, skipped } = followSteps(judge.system, labelsOf(violation.run), 'closest')
+      const labels = labelsOf(violation.run).map((label) => ({
+        ...label,
+        scheduled: this.base.renames.eventInBase(label.scheduled),
+      }))
+      const { run, skipped } = followSteps(judge.system, labels, 'closest')
       const start = skipped.length === 0 ? violation.cycleStart : undefined
       if (start !== undefined && isLiveness(property) && lassoFlaw({ run, start }, property, judge) === undefined)
         return conditions.allowsRun(run)
@@ -98,8 +102,10 @@ export class BaseSearch {
   }
 
   #conditionsOf(violation: ViolatingRun, fallback: Fallback = 'first'): RunConditions {
-    const hasAddedFields = (message: object): boolean => this.base.messageFields.areExceededBy(message)
-    return conditionsOfViolation(violation, { fallback, hasAddedFields })
+    const { messageFields, renames } = this.base
+    const hasAddedFields = (message: object): boolean =>
+      messageFields.areExceededBy({ ...message, type: renames.messageInBase((message as { type: string }).type) })
+    return conditionsOfViolation(violation, { fallback, hasAddedFields, renames })
   }
 
   #decideUnder(violation: ViolatingRun, conditions: RunConditions): BaseAnswer {

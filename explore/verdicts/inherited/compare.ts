@@ -6,7 +6,7 @@
  * A search reports one violation of a property, and that is often the known one. So those of random runs are compared too.
  * The base shares most of them step by step. The others are *suspects*, which are shrunk before the base is searched.
  */
-import { getOrInsert, shownNames } from '../../../kernel/base/index.js'
+import { getOrInsert, listText, shownNames } from '../../../kernel/base/index.js'
 import { isLiveness } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, protocolName, Run } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
@@ -99,6 +99,7 @@ class Comparer {
         status: 'unknown',
         reason: `${protocolName(base.protocol)} runs real code, which is not searched for a comparison`,
       }
+    if (base.candidates !== undefined && base.candidates.length > 1) return { ...result, ...unpaired(base.candidates) }
     const model = getOrInsert(this.#bases, base.protocol, () => new BaseModel(base.protocol, this.sampler.system))
     const search = new BaseSearch(model, base.property, options)
     const isSuspect = (violation: ViolatingRun): boolean => options.shouldStop() || !search.sharesSteps(violation)
@@ -119,6 +120,8 @@ class Comparer {
       result.compared++
       if (answer.status === 'unknown') reason ??= answer.reason
       if (answer.status !== 'lapsed') continue
+      // The base may only lack the violation because its property is an unrelated one.
+      if (base.candidates !== undefined) return { ...result, ...unpaired(base.candidates) }
       const isRecorded = trace !== undefined && shrunk.run.length === violation.run.length
       const shown = isRecorded ? trace : this.#changed.traceOf(shrunk, origin, options.modelFile)
       const rules = this.#isRealCode ? [] : replacedRulesReadBy(shown, this.sampler.protocol, base.protocol)
@@ -187,6 +190,15 @@ class Comparer {
     yield* known
     yield* this.#firstRuns(SETTING_RUNS).slice(known.length)
   }
+}
+
+function unpaired(candidates: readonly AnyProperty[]): Pick<BaseComparison, 'status' | 'reason'> {
+  const names = listText(
+    candidates.map(({ name }) => `'${name}'`),
+    'or',
+  )
+  const reason = `it is unclear whether the shipped property ${names} was renamed to this one (keep the name, and reword it with title)`
+  return { status: 'unknown', reason }
 }
 
 /**

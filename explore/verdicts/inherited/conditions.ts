@@ -12,12 +12,18 @@ import {
 } from '../../../kernel/index.js'
 import { wrapAllHandlers } from '../../../kernel/internal.js'
 import { KINDS } from '../../../kernel/system/index.js'
+import type { Renames } from './renames.js'
 
 /** The type of the message that a fault hits, or the role of its node. Nodes of one role stand in for each other. */
-function victimOf({ messages, cluster }: System, event: number): string | undefined {
+function victimOf({ messages, cluster }: System, event: number, renames?: Renames): string | undefined {
   const { of } = KINDS[kindOf(event)]!
-  if (of === 'message') return messages.typeOf(operandOf(event))
-  return of === 'node' || of === 'jump' ? cluster.nodes[nodeOf(event)]!.role : undefined
+  if (of === 'message') {
+    const type = messages.typeOf(operandOf(event))
+    return renames?.messageInBase(type) ?? type
+  }
+  if (of !== 'node' && of !== 'jump') return undefined
+  const { role } = cluster.nodes[nodeOf(event)]!
+  return renames?.roleInBase(role) ?? role
 }
 
 const hasVictim = ({ definition: { roles } }: AnyProtocol, name: string): boolean =>
@@ -37,6 +43,8 @@ export interface RunConditionOptions {
   readonly fallback?: Fallback
   /** Whether a message has a field that the base's messages of its type lack. Default: none has. */
   readonly hasAddedFields?: (message: object) => boolean
+  /** Given if the conditions are for the base, which may have other names for roles and messages. */
+  readonly renames?: Renames
 }
 
 export class RunConditions {
@@ -53,7 +61,7 @@ export class RunConditions {
   constructor(
     { system, choices, reactions }: Run,
     cycleStart = Infinity,
-    { fallback = 'first', hasAddedFields }: RunConditionOptions = {},
+    { fallback = 'first', hasAddedFields, renames }: RunConditionOptions = {},
   ) {
     this.#fallback = fallback
     for (const [i, { event }] of choices.entries()) {
@@ -61,13 +69,17 @@ export class RunConditions {
       if (KINDS[kind]!.isFault) {
         // Such a message may carry what another one of the base does, so it is like an added message.
         const isWidened = KINDS[kind]!.of === 'message' && hasAddedFields?.(system.messages.bodyOf(operandOf(event)))
-        this.#faults.set(kind, [...(this.#faults.get(kind) ?? []), isWidened ? undefined : victimOf(system, event)])
+        this.#faults.set(kind, [
+          ...(this.#faults.get(kind) ?? []),
+          isWidened ? undefined : victimOf(system, event, renames),
+        ])
         if (i >= cycleStart) this.#recurring.add(kind)
       }
       const label = reaction >= 0 ? system.reactions.reaction(reaction).choice : null
       if (label === null) continue
       this.outcomes.add(label)
-      this.#choosingRoles.add(roleOfReaction(system, reaction))
+      const role = roleOfReaction(system, reaction)
+      this.#choosingRoles.add(renames?.roleInBase(role) ?? role)
     }
   }
 

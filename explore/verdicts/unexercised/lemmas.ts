@@ -1,7 +1,7 @@
 /** The lemmas that get no verdict: those that are waived, and those that a changed model no longer exercises. */
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import type { Suite } from '../../../properties/index.js'
-import { isInheritedByChangedCode, originalOfCopy } from '../../../properties/kinds/origin/index.js'
+import { isInheritedByChangedCode, originalsOfProperty } from '../../../properties/kinds/origin/index.js'
 import { findTitle, propertyTitle } from '../../../traces/index.js'
 import type { PropertyVerdict } from '../../judging/results.js'
 import type { Unexercised } from './unexercised.js'
@@ -35,5 +35,5 @@ export function outgrownLemmas(
 }
 
 const isInherited = (suite: Suite, name: string): boolean =>
-  originalOfCopy(suite)?.properties.some((each) => each.name === name) === true ||
+  originalsOfProperty(suite, name).length > 0 ||
   suite.properties.some((each) => each.name === name && isInheritedByChangedCode(suite, each))

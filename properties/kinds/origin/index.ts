@@ -2,10 +2,12 @@
  * Records the protocol for which a property's expectations were written. A property that is taken from one suite into the
  * suite of another protocol keeps that origin, and its expectations are then inherited. So are those of an edited copy.
  */
+import { getOrInsert } from '../../../kernel/base/index.js'
 import type { AnyProtocol, ErasedRole } from '../../../kernel/index.js'
 import { noteAddedTimers } from '../../../kernel/internal.js'
 import type { AnyProperty } from '../property-types.js'
 import type { Suite } from '../suite-types.js'
+import { pairWithShipped, type ShippedOrigin } from './shipped-properties.js'
 
 /** An enumerable key, so that `{ ...property }` keeps the origin. */
 const ORIGIN = Symbol.for('faultline.origin')
@@ -74,12 +76,37 @@ export const isCopyRegistered = ({ protocol }: Suite): boolean => copiedSuites.h
 export const originalOfCopy = ({ protocol, copiedFrom }: Suite): Suite | undefined =>
   copiedFrom === undefined ? undefined : copiedSuites.get(protocol.definition)
 
+const shippedOrigins = new WeakMap<Suite, ReadonlyMap<string, ShippedOrigin>>()
+
+function shippedOriginOf(suite: Suite, name: string): ShippedOrigin | undefined {
+  const shipped = originalOfCopy(suite)
+  return shipped && getOrInsert(shippedOrigins, suite, () => pairWithShipped(suite, shipped)).get(name)
+}
+
+/** The shipped properties that a property of an edited copy is, or may be under a new name. There are none for the user's own. */
+export const originalsOfProperty = (suite: Suite, name: string): readonly AnyProperty[] =>
+  shippedOriginOf(suite, name)?.originals ?? []
+
+/** The shipped properties whose names an edited copy lacks, each with the property that was paired with it, if any. */
+export function missingShippedProperties(suite: Suite): { readonly name: string; readonly renamedTo?: string }[] {
+  const names = suite.properties.map(({ name }) => name)
+  const missing = originalOfCopy(suite)?.properties.filter(({ name }) => !names.includes(name)) ?? []
+  return missing.map((original) => {
+    const isRenamed = (name: string): boolean =>
+      shippedOriginOf(suite, name)?.isCertain === true && originalsOfProperty(suite, name).includes(original)
+    const renamedTo = names.find(isRenamed)
+    return { name: original.name, ...(renamedTo !== undefined && { renamedTo }) }
+  })
+}
+
 /** The protocol for which a property's expectations were written, and its own version of the property. */
 export interface PropertyBase {
   readonly protocol: AnyProtocol
   readonly property: AnyProperty
   /** Present if the expectations were copied from this suite, and so may have been edited. */
   readonly copiedSuite?: Suite
+  /** Present if it is uncertain that the copy has renamed `property`: all shipped properties that it may have renamed. */
+  readonly candidates?: readonly AnyProperty[]
 }
 
 /** Whether the suite gives up the property with `acceptedAnomalies`. */
@@ -90,9 +117,15 @@ export const isAccepted = ({ acceptedAnomalies = {} }: Pick<Suite, 'acceptedAnom
 export function baseOfProperty(suite: Suite, property: AnyProperty): PropertyBase | undefined {
   if (isAccepted(suite, property.name)) return undefined
   if (inheritedFrom(suite, property) !== undefined) return originOf(property)
-  const copiedSuite = originalOfCopy(suite)
-  const original = copiedSuite?.properties.find(({ name, kind }) => name === property.name && kind === property.kind)
-  return copiedSuite && original && { protocol: copiedSuite.protocol, property: original, copiedSuite }
+  const { originals = [], isCertain } = shippedOriginOf(suite, property.name) ?? {}
+  const [copiedSuite, original] = [originalOfCopy(suite), originals[0]]
+  if (copiedSuite === undefined || original?.kind !== property.kind) return undefined
+  return {
+    protocol: copiedSuite.protocol,
+    property: original,
+    copiedSuite,
+    ...(!isCertain && { candidates: originals }),
+  }
 }
 
 /** Puts an instrumented or mutated protocol in place of the suite's. The suite's own expectations stay its own. */

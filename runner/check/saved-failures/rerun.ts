@@ -5,7 +5,7 @@ import { STOPPING_FAULTS } from '../../../kernel/base/events/index.js'
 import { isLiveness, isReachability, requiresProgress } from '../../../kernel/base/property-kinds/index.js'
 import { budgetsJson } from '../../../kernel/system/index.js'
 import { assertionsPlaceholder, hasStrictExpectation, isAssertionsProperty } from '../../../properties/internal.js'
-import { lastTickOf, type Trace } from '../../../traces/index.js'
+import { freeTimerFiredBy, lastTickOf, type Trace } from '../../../traces/index.js'
 import { needsComparison } from '../../counterexamples/inherited.js'
 import { isJudgedPastHorizon } from '../../deadlines/index.js'
 import { expected as expectationFor, type Target } from '../../loading/targets.js'
@@ -126,11 +126,11 @@ async function rerun(
 }
 
 /** A run that is endless, or that goes on past the horizon, is recorded without the bound under which it was found. */
-function timeoutsNeeded({ budgets, freeTimers = [], lasso, steps }: Trace): number {
+function timeoutsNeeded(trace: Trace): number {
+  const { budgets, lasso, steps } = trace
   if (lasso !== undefined) return Math.min(1, limitOf(budgets.timeout))
   if (budgets.timeout !== null) return limitOf(budgets.timeout)
-  return steps.filter(({ event }) => event.type === 'timeout' && !freeTimers.includes(event.timer.split('(')[0]!))
-    .length
+  return steps.filter(({ event }) => event.type === 'timeout' && freeTimerFiredBy(trace, event) === undefined).length
 }
 
 const limitOf = (budget: number | null | undefined): number => (budget === null ? Infinity : (budget ?? 0))

@@ -1,0 +1,114 @@
+/**
+ * Finds the operations of a base that a changed model has renamed or reshaped. The evidence is their place: the same configuration,
+ * client and position. Without its own operation the base would do nothing, and so could never share a violation.
+ */
+import { getOrInsert, isRecord, listText } from '../../../kernel/base/index.js'
+import { type AnyProtocol, canonicalText, catchModelError, ModelError, toJson } from '../../../kernel/index.js'
+import { handledBy, namesOnlyIn } from '../../../kernel/internal.js'
+import { perConfig } from '../../../kernel/system/index.js'
+import { acceptsConfig } from './accepts-config.js'
+
+export interface Operation {
+  readonly f: string
+  readonly value?: unknown
+  readonly at?: unknown
+}
+
+/** A configuration of the changed model, and the base's of the same name. */
+interface Scenario {
+  readonly config: object
+  readonly namesake: object | undefined
+}
+
+type Workload = readonly (readonly Operation[])[]
+
+export const textOf = (value: unknown): string => canonicalText(toJson(value ?? null))
+
+const operationNamesOf = ({ definition: { roles } }: AnyProtocol): string[] =>
+  Object.keys(roles).flatMap((role) => handledBy(roles, role, 'invoke'))
+
+/** A base may be unable to read a configuration of the changed model. */
+function workloadIn({ name, definition }: AnyProtocol, config: object | undefined): Workload | undefined {
+  const workload = config && catchModelError(() => perConfig<Workload>(name, 'workload', definition.workload, config))
+  return Array.isArray(workload) && workload.every(Array.isArray) ? workload : undefined
+}
+
+/** The name of an operation, its fields, and the type or the fields of its value. */
+function shapeOf({ at: _, ...operation }: Operation): string {
+  const { f, value } = operation
+  const type = isRecord(value) ? Object.keys(value).sort() : Array.isArray(value) ? 'list' : typeof value
+  return JSON.stringify([f, Object.keys(operation).sort(), type])
+}
+
+export class OperationPairs {
+  readonly #baseNames: readonly string[]
+  /** The base's operations for which the changed model has no handler. */
+  readonly #missing: readonly string[]
+  /** The shapes of the operations in the base's named configurations. */
+  readonly #baseShapes: ReadonlySet<string>
+  /** By the name of an operation that the base lacks: the missing operations in whose places it stands. */
+  readonly #replaced = new Map<string, Set<string>>()
+
+  constructor(
+    private readonly own: AnyProtocol,
+    private readonly base: AnyProtocol,
+    scenarios: readonly Scenario[],
+  ) {
+    this.#baseNames = operationNamesOf(base)
+    this.#missing = namesOnlyIn(this.#baseNames, operationNamesOf(own))
+    const workloads = Object.values(base.definition.configs).flatMap((config) => workloadIn(base, config) ?? [])
+    this.#baseShapes = new Set(workloads.flat().map(shapeOf))
+    for (const [{ f }, original] of this.#missing.length === 0 ? [] : scenarios.flatMap((each) => this.#pairsIn(each)))
+      if (!this.#baseNames.includes(f) && this.#missing.includes(original.f))
+        getOrInsert(this.#replaced, f, () => new Set<string>()).add(original.f)
+  }
+
+  nameInBase(f: string): string {
+    const [former, ...others] = this.#replaced.get(f) ?? []
+    return former !== undefined && others.length === 0 ? former : f
+  }
+
+  /** See `Renames.operationsInBase`. */
+  counterpartsIn(scenario: Scenario): (operation: Operation) => Operation[] {
+    const byPlace = new Map(this.#pairsIn(scenario).map(([operation, original]) => [textOf(operation), original]))
+    return (operation) => {
+      // If only the name differs, the base keeps the arguments, which the user may have edited.
+      const renamed = { ...operation, f: this.nameInBase(operation.f) }
+      if (this.#baseShapes.has(shapeOf(renamed))) return [renamed]
+      const [original, isHandled] = [byPlace.get(textOf(operation)), this.#baseNames.includes(renamed.f)]
+      if (original !== undefined && (original.f === renamed.f || !isHandled)) return [original]
+      if (isHandled) return [renamed]
+      this.#expectAdded(operation, scenario)
+      return []
+    }
+  }
+
+  #expectAdded({ f }: Operation, scenario: Scenario): void {
+    const paired = [...this.#replaced.keys()].map((name) => this.nameInBase(name))
+    const used = this.#baseWorkloadsIn(scenario)[0]?.flatMap((client) => client.map((each) => each.f))
+    const lost = namesOnlyIn(this.#missing, paired).filter((name) => used?.includes(name) ?? true)
+    if (lost.length > 0)
+      throw new ModelError(
+        this.base.name,
+        `it is unclear whether the operation ${listText(lost, 'or')} was renamed to ${f}`,
+      )
+  }
+
+  /** A configuration that lists operations has the new names, so the base's namesake must supply the old ones. */
+  #baseWorkloadsIn({ config, namesake }: Scenario): Workload[] {
+    const configs = acceptsConfig(this.base, config) ? [{ ...namesake, ...config }, namesake] : [namesake]
+    return configs
+      .map((each) => workloadIn(this.base, each))
+      .filter((workload) => workload !== undefined)
+      .filter((workload) => workload.flat().every(({ f }) => this.#baseNames.includes(f)))
+  }
+
+  /** Places say nothing once an operation has been added or removed. */
+  #pairsIn(scenario: Scenario): (readonly [own: Operation, original: Operation])[] {
+    const sizesOf = (workload: Workload): string => workload.map(({ length }) => length).join()
+    const own = workloadIn(this.own, scenario.config) ?? []
+    const originals = this.#baseWorkloadsIn(scenario).find((workload) => sizesOf(workload) === sizesOf(own))
+    const operations = own.flat()
+    return originals?.flat().map((original, i) => [operations[i]!, original] as const) ?? []
+  }
+}
