@@ -6,6 +6,7 @@ import { hasEndlessTimer } from '../../explore/analyses/bounded/index.js'
 import { type AnyProtocol, type Network, System, type ViewOf, vocabulary, vocabularyOf } from '../../kernel/index.js'
 import { addedTimersOf, noteAddedTimers } from '../../kernel/internal.js'
 import { always, catalogue, eventually, suite } from '../../properties/index.js'
+import { budgetPhrases } from '../../traces/render/header.js'
 import { breadthFirst, reachable } from '../breadth-first.js'
 import { Reference } from '../reference.js'
 import { canonical } from '../reference-state.js'
@@ -148,17 +149,21 @@ describe('the bound on timeouts', () => {
     expect(freeTimersWith({ bounds: { timeout: 0 } })).toBeUndefined()
   })
 
-  test('of a copy is inherited if it has the value, and the copy the timers, of the original', () => {
+  test('of a copy is inherited if it has the value of the original, and a role has more timers', () => {
     const freeTimersOf = (roles: object, timeout: number) => {
       const copy = erase({ ...base, definition: { ...base.definition, roles, bounds: { timeout } } })
       noteAddedTimers(copy.definition, erase(base).definition, 'copy')
       return new System(copy).freeTimers?.names
     }
     const { roles } = lateBug.definition
-    const renamed = words.role({ init: () => Record({})(), timeout: { again: next, later: next } as never })
+    const writerWith = (timeout: object) => words.role({ init: () => Record({})(), timeout: timeout as never })
+    const renamed = writerWith({ again: next })
     expect(freeTimersOf(roles, 0)).toEqual(['flush'])
     expect(freeTimersOf(roles, 1)).toBeUndefined()
-    expect(freeTimersOf({ ...roles, writer: renamed }, 0)).toBeUndefined()
+    expect(freeTimersOf({ ...roles, writer: renamed }, 0)).toEqual(['flush'])
+    expect(freeTimersOf({ store, writer: renamed }, 0)).toBeUndefined()
+    // Either of two new timers may be the added one.
+    expect(freeTimersOf({ store, writer: writerWith({ again: next, later: next }) }, 0)).toEqual(['again', 'later'])
   })
 
   test('counts every timer in the catalogue, whose recorded counts rest on that', () => {
@@ -224,5 +229,42 @@ describe('fairness', () => {
 
   test('of a property that was written for the variant stays as declared', async () => {
     expect(await verdictsOf(suite(buffering(FINITE.once), [stored()]))).toEqual(['invalid', 'invalid'])
+  })
+})
+
+describe("an added timer with the name of another role's", () => {
+  const retrying = (retry: Flush) =>
+    variant(base, 'retrying', {
+      store: {
+        receive: { put: (state, { value }) => next(state.set('buffered', value), setTimer('retry')) },
+        timeout: { retry },
+      },
+    })
+  const storedUnder = (fairness: { weak: string[]; strong?: string[] }) =>
+    suite(base, [eventually<View>('stored', (view) => highestOf(view) > 0, { fairness })]).properties as never
+
+  test("fires under the base's bound, while the other does not", async () => {
+    const buggy = suite(
+      retrying((state) => next(state.set('highest', 9))),
+      [isPlausible],
+    )
+    const { verdict, traces, assumptions } = await exhaust(buggy, { workers: 1 })
+    expect(verdict).toBe('invalid')
+    expect(assumptions).toContainEqual({ kind: 'free-timers', of: ['store.retry'] })
+    expect(assumptions).toContainEqual({ kind: 'no-timeouts', of: ['writer.retry'] })
+    expect(budgetPhrases(traces[0]!).at(-1)!.text).toBe('added timer store.retry not counted')
+    expect((await replay(JSON.parse(JSON.stringify(traces[0])), { suite: buggy })).verdict).toBe('invalid')
+  })
+
+  test('is weakly fair, while the other keeps the fairness that it had', async () => {
+    const protocol = retrying(FINITE.once)
+    const unnamed = await exhaust(suite(protocol, storedUnder({ weak: ['deliver'] })), { workers: 1 })
+    expect(unnamed.verdict).toBe('valid')
+    const weak = { kind: 'weak-fairness', of: ['deliver', 'timeout store.retry'], property: 'stored' }
+    expect(unnamed.assumptions).toContainEqual(weak)
+    const strong = storedUnder({ weak: ['deliver'], strong: ['timeout retry'] })
+    const { assumptions } = await exhaust(suite(protocol, strong), { workers: 1 })
+    expect(assumptions).toContainEqual(weak)
+    expect(assumptions).toContainEqual({ kind: 'strong-fairness', of: ['timeout writer.retry'], property: 'stored' })
   })
 })
