@@ -1,7 +1,8 @@
 /** The job that looks for evidence against calling an inherited planted bug harmless. */
 import { findUnexplainedMiss } from '../../explore/analyses/differences/index.js'
 import { Sampler } from '../../explore/index.js'
-import { missesOriginalBug } from '../../explore/verdicts/inherited/index.js'
+import { missesOriginalBug, renamesOf } from '../../explore/verdicts/inherited/index.js'
+import { listText } from '../../kernel/base/index.js'
 import { originalOfCopy } from '../../properties/kinds/origin/index.js'
 import { findTitle } from '../../traces/index.js'
 import { loadWireTarget, type WireTarget } from '../loading/wire-target.js'
@@ -47,7 +48,10 @@ export async function answerUncaughtBug(
   }
   const catcher = suite.properties.find(({ name }) => name === caughtBy)!
   const original = originalOfCopy(suite)!
-  if (missesOriginalBug(original, protocol.variant!, catcher, shouldStop))
-    return 'the property also misses this bug in the original model, so it may be too weak; if it is right, remove the bug from variants'
+  if (missesOriginalBug(original, protocol.variant!, catcher, shouldStop)) {
+    const { phrases } = renamesOf(suite.protocol, original.protocol)
+    const otherCause = phrases.length === 0 ? '' : `, or depend on the rename of ${listText(phrases, 'or')}`
+    return `the property also misses this bug in the original model, so it may be too weak${otherCause}; if it is right, remove the bug from variants`
+  }
   return findUnexplainedMiss({ protocol, options, seed, depth }, original, shouldStop) ?? null
 }

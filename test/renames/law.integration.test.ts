@@ -16,11 +16,16 @@ function renamesOf({ family: { config, property, renames }, kind }: Case) {
   if (kind === 'property') return [[property, NEW_PROPERTY] as const]
   if (kind !== 'configuration') return [inCode(renames[kind]!)]
   // A configuration is a key of `configs` and of `exhaustive`, and the value of `config`.
-  const key = /^\w+$/.test(config) ? `(?<=const configs = \\{\\n  )${config}(?=,)|\\b${config}(?=: \\{\\})` : `'${config}'(?=:)`
+  const key = /^\w+$/.test(config)
+    ? `(?<=const configs = \\{\\n  )${config}(?=,)|\\b${config}(?=: \\{\\})`
+    : `'${config}'(?=:)`
   return [
     (source: string) =>
       source
-        .replaceAll(new RegExp(key, 'g'), (name, at) => `'${NEW_CONFIG}'${source[at + name.length] === ',' ? `: ${name}` : ''}`)
+        .replaceAll(
+          new RegExp(key, 'g'),
+          (name, at) => `'${NEW_CONFIG}'${source[at + name.length] === ',' ? `: ${name}` : ''}`,
+        )
         .replaceAll(`config: '${config}'`, `config: '${NEW_CONFIG}'`),
   ]
 }
@@ -29,16 +34,21 @@ async function renamedCopy(each: Case, design: 'correct' | 'buggy') {
   const { family, kind } = each
   return {
     ...(await editedCopy(family.name, ...family[design], ...renamesOf(each))),
-    config: ['--config', kind === 'configuration' ? NEW_CONFIG : family.config],
-    property: ['--property', kind === 'property' ? NEW_PROPERTY : family.property],
+    config: kind === 'configuration' ? NEW_CONFIG : family.config,
+    property: kind === 'property' ? NEW_PROPERTY : family.property,
   }
 }
 
 async function expectExit(code: number, ending: Promise<{ code: number | null; report: string }>): Promise<void> {
   const ended = await ending
   expect(ended.code, ended.report).toBe(code)
-  if (code === 1) expect(ended.report).toContain('VIOLATED')
+  expect(ended.report).toMatch(code === 0 ? /passed/i : /VIOLATED/)
 }
+
+const EXIT_CODES = [
+  ['correct', 0],
+  ['buggy', 1],
+] as const
 
 const CASES = FAMILIES.flatMap((family) =>
   (['nothing', ...KINDS] as const)
@@ -46,9 +56,9 @@ const CASES = FAMILIES.flatMap((family) =>
     .map((kind): Case => ({ family, kind })),
 )
 
-/** Each kind of rename once, in the family where it touches the most. */
+/** Every landing runs each kind of rename in one family. */
 const SAMPLE: Readonly<Record<Kind, string>> = {
-  role: 'multi-leader',
+  role: 'two-phase-commit',
   operation: 'multi-leader',
   message: 'order-saga',
   timer: 'idempotent-sink',
@@ -63,10 +73,11 @@ describe('with only the property of the bug selected', () => {
     ({ family, kind }) => kind !== 'nothing' && SAMPLE[kind] === family.name,
     (cases) =>
       test.each(cases)('$family.name keeps its exit codes if $kind is renamed', async (each) => {
-        for (const [design, code] of [['correct', 0], ['buggy', 1]] as const) {
+        for (const [design, code] of EXIT_CODES) {
           const { check, exhaust, config, property } = await renamedCopy(each, design)
-          await expectExit(code, check(...config, ...property))
-          expect(await exhaust(...config, ...property), design).toBe(code === 0)
+          const flags = ['--config', config, '--property', property]
+          await expectExit(code, check(...flags))
+          expect(await exhaust(...flags), design).toBe(code === 0)
         }
       }),
   )
@@ -74,9 +85,27 @@ describe('with only the property of the bug selected', () => {
 
 describe('with all properties', { tags: ['long'] }, () => {
   test.each(CASES)('$family.name keeps its exit codes if $kind is renamed', async (each) => {
-    for (const [design, code] of [['correct', 0], ['buggy', 1]] as const) {
+    for (const [design, code] of EXIT_CODES) {
       const { check, config } = await renamedCopy(each, design)
-      await expectExit(code, check(...config))
+      await expectExit(code, check('--config', config))
     }
+  })
+})
+
+const OF_COMMIT = CASES.filter(({ family }) => family.name === 'two-phase-commit')
+
+describe('in Vitest', { tags: ['long'] }, () => {
+  test.each(OF_COMMIT)('$family.name keeps its exit codes if $kind is renamed', async (each) => {
+    for (const [design, code] of EXIT_CODES) {
+      const copy = await renamedCopy(each, design)
+      await expectExit(code, copy.test(copy.config, copy.property))
+    }
+  })
+})
+
+describe('a planted bug', { tags: ['long'] }, () => {
+  test.each(OF_COMMIT)('of $family.name is still caught if $kind is renamed', async (each) => {
+    const { checkPlantedBug } = await renamedCopy(each, 'correct')
+    await expectExit(0, checkPlantedBug('decision-not-logged'))
   })
 })

@@ -1,14 +1,18 @@
 /** What happens where a rename comes with another edit, and at the limits of the pairing. */
 import { describe, expect, test } from 'vitest'
-import { editedCopy, inCode } from './copy.js'
+import { type Change, editedCopy, inCode } from './copy.js'
 import { type Edit, FAMILIES, type Family } from './families.js'
 
 const [commit, saga, leaders, sink] = FAMILIES as [Family, Family, Family, Family]
 
-type Changes = Parameters<typeof editedCopy> extends [string, ...infer Rest] ? Rest : never
+const LONG = { tags: ['long'] }
 
 /** Checks the correct and the buggy copy, with these further changes, for the property of the bug. */
-async function checkBoth(family: Family, changes: Changes, { config = family.config, property = family.property } = {}) {
+async function checkBoth(
+  family: Family,
+  changes: readonly Change[],
+  { config = family.config, property = family.property } = {},
+) {
   const results = []
   for (const design of [family.correct, family.buggy]) {
     const { check } = await editedCopy(family.name, ...design, ...changes)
@@ -23,7 +27,7 @@ describe('an operation', () => {
     ["[{ f: 'commit' }]),", "[{ f: 'commit' }, { f: 'status' }]),"],
   ]
 
-  test('that is only added is omitted by the base', async () => {
+  test('that is only added is omitted by the base', LONG, async () => {
     expect((await checkBoth(commit, addsStatus)).codes).toEqual([0, 1])
   })
 
@@ -43,14 +47,14 @@ describe('an operation', () => {
     expect(code, report).toBe(0)
   })
 
-  test('is translated in a configuration that has no name', async () => {
+  test('is translated in a configuration that has no name', LONG, async () => {
     const clients = [[1, 2].map((value) => ({ f: 'put', key: 'x', value, at: 'leader1' }))]
     const config = JSON.stringify({ clients, faults: { clock: 1 } })
     expect((await checkBoth(leaders, [inCode(leaders.renames.operation!)], { config })).codes).toEqual([0, 1])
   })
 
-  test('is paired in a configuration that is renamed too', async () => {
-    const renames: Changes = [inCode(leaders.renames.operation!), [`'${leaders.config}'`, "'skewed'"]]
+  test('is paired in a configuration that is renamed too', LONG, async () => {
+    const renames: Change[] = [inCode(leaders.renames.operation!), [`'${leaders.config}'`, "'skewed'"]]
     expect((await checkBoth(leaders, renames, { config: 'skewed' })).codes).toEqual([0, 1])
   })
 })
@@ -58,9 +62,11 @@ describe('an operation', () => {
 describe('a property', () => {
   const renamed: Edit = [saga.property, 'no order hangs']
 
-  test('that is renamed is named with its original', async () => {
+  test('that is renamed is named with its original', LONG, async () => {
     const { reports } = await checkBoth(saga, [renamed], { property: 'no order hangs' })
-    expect(reports[0]).toContain("lacks the shipped property 'no order is stuck' (taken to be renamed to 'no order hangs')")
+    expect(reports[0]).toContain(
+      "lacks the shipped property 'no order is stuck' (taken to be renamed to 'no order hangs')",
+    )
   })
 
   test('that is renamed and has a new reason passes only if the base shares its violations', async () => {
@@ -75,8 +81,37 @@ describe('a property', () => {
     expect(reports[0]).toContain("lacks the shipped property 'no participant reverses its decision'")
   })
 
-  test('that is renamed is still a guarantee of the original', async () => {
+  test('that is renamed is still a guarantee of the original', LONG, async () => {
     const { reports } = await checkBoth(sink, [[sink.property, 'at most once']], { property: 'at most once' })
     expect(reports[1]).toContain("acceptedAnomalies: { 'at most once': 'your reason' }")
   })
+
+  test('that is renamed and weakened does not make its planted bug look harmless', LONG, async () => {
+    const { checkPlantedBug } = await editedCopy(
+      commit.name,
+      inCode(commit.renames.operation!),
+      ['no participant commits while another aborts', 'atomic'],
+      ["'commit').length === 0 || participantsThatDecided(view, 'abort').length === 0", "'commit').length < 3"],
+    )
+    const { code, report } = await checkPlantedBug('decision-not-logged')
+    expect(code, report).toBe(2)
+  })
+})
+
+test('a role that is renamed in the reasons too never lets the bug pass', LONG, async () => {
+  const property = commit.property.replace('participant', 'voter')
+  const { codes, reports } = await checkBoth(commit, [commit.renames.role!], { property })
+  expect(codes).toEqual([0, 2])
+  expect(reports[1]).toContain(`the shipped property '${commit.property}' was renamed`)
+})
+
+test('a timer that is renamed does not keep an added one of its role from firing', LONG, async () => {
+  const beginsLater: Edit[] = [
+    [
+      '{ retry: (state, context) => (state.isDone ? next(state) : request(',
+      '{ begin: request, retry: (state, context) => (state.isDone ? next(state) : request(',
+    ],
+    ['init: (context) => request(Consumer(), context)', "init: () => next(Consumer(), setTimer('begin'))"],
+  ]
+  expect((await checkBoth(sink, [...beginsLater, inCode([/\bretry\b/g, 'resend'])])).codes).toEqual([0, 1])
 })

@@ -108,6 +108,18 @@ test.each(PROGRESS)('$kind: the loss of another message is no excuse', (property
   expect(compare(base, modelOf({ a: finish, b: ignore }, { loss: 1 }), property).status).toBe('applies')
 })
 
+test('the loss of a renamed message is compared with the loss of its original', () => {
+  const renamed = (receive: { c: Handler; b: Handler }): Model => {
+    const sent = ['c', 'b'].map((type) => send('sink', { type } as never))
+    const source = role({ init: () => next(Record({})(), ...sent) })
+    const sink = role({ init: () => Sink(), receive: receive as never })
+    return protocol({ ...modelOf({ a: ignore, b: ignore }, { loss: 1 }).definition, roles: { source, sink } }) as never
+  }
+  const changed = renamed({ c: finish, b: ignore })
+  expect(compare(modelOf({ a: finish, b: ignore }, { loss: 1 }), changed, PROGRESS[0]).status).toBe('applies')
+  expect(compare(modelOf({ a: ignore, b: finish }, { loss: 1 }), changed, PROGRESS[0]).status).toBe('lapsed')
+})
+
 test.each(PROGRESS)('$kind: an outcome that did not occur is no excuse', (property) => {
   const paying = (paid: number) =>
     modelOf({ a: (state) => choose({ paid: next(state.set('value', paid)), declined: next(state) }), b: ignore })

@@ -68,6 +68,12 @@ export class OperationPairs {
     return former !== undefined && others.length === 0 ? former : f
   }
 
+  /** From the name of each renamed operation to the base's. */
+  get names(): Map<string, string> {
+    const pairs = [...this.#replaced.keys()].map((f) => [f, this.nameInBase(f)] as const)
+    return new Map(pairs.filter(([f, former]) => f !== former))
+  }
+
   /** See `Renames.operationsInBase`. */
   counterpartsIn(scenario: Scenario): (operation: Operation) => Operation[] {
     const byPlace = new Map(this.#pairsIn(scenario).map(([operation, original]) => [textOf(operation), original]))
@@ -84,9 +90,8 @@ export class OperationPairs {
   }
 
   #expectAdded({ f }: Operation, scenario: Scenario): void {
-    const paired = [...this.#replaced.keys()].map((name) => this.nameInBase(name))
     const used = this.#baseWorkloadsIn(scenario)[0]?.flatMap((client) => client.map((each) => each.f))
-    const lost = namesOnlyIn(this.#missing, paired).filter((name) => used?.includes(name) ?? true)
+    const lost = namesOnlyIn(this.#missing, [...this.names.values()]).filter((name) => used?.includes(name) ?? true)
     if (lost.length > 0)
       throw new ModelError(
         this.base.name,

@@ -68,6 +68,12 @@ export class Renames {
     )
   }
 
+  /** A phrase for each rename that a property may notice, such as `write to put`. */
+  get phrases(): string[] {
+    const all = [...this.#roles, ...this.#operations.names, ...this.#messages, ...this.#timers]
+    return all.map(([name, former]) => `${former} to ${name}`)
+  }
+
   roleInBase(role: string): string {
     return this.#roles.get(role) ?? role
   }
