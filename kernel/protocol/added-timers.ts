@@ -3,12 +3,14 @@
  * were written without them, so neither may keep them from firing.
  */
 import type { Bounds, ErasedProtocol } from './protocol.js'
-import { handledBy, namesOnlyIn, renamedRoles } from './renames.js'
+import { handledBy, namesOnlyIn, renamedRoles, timersWithCodeOfMissing } from './renames.js'
 
 /** An enumerable key, so that `{ ...definition }` keeps the base. */
 const TIMER_BASE = Symbol.for('faultline.timerBase')
 
 interface TimerBase extends Pick<ErasedProtocol, 'bounds' | 'roles'> {
+  /** These are found once, because instrumenting a protocol hides the code of its handlers. */
+  readonly renamed: readonly RoleTimer[]
   /** A copy has functions of its own, so its bound is recognised by its value. */
   readonly isCopy: boolean
 }
@@ -31,15 +33,22 @@ export const timersOf = ({ roles }: Pick<ErasedProtocol, 'roles'>): RoleTimer[] 
 export const hasTimer = (timers: readonly RoleTimer[], role: string, name: string): boolean =>
   timers.some((timer) => timer.role === role && timer.name === name)
 
+export interface AddedTimer extends RoleTimer {
+  /** Whether its role lacks a timer of the base, which this one may be under a new name. */
+  readonly mayBeRenamed: boolean
+}
+
 /**
- * A role's new timers are taken for renamed ones if it lacks as many of the base's. If it has more, any of them may be the added
- * one, so all count as added: a timer that fires too often can cause a false alarm, but one that never fires hides bugs.
+ * A role's new timers are taken for renamed ones if it lacks as many of the base's. If it has more, all that are not known to be
+ * renamed count as added: a timer that fires too often can cause a false alarm, but one that never fires hides bugs.
  */
-function timersAddedTo(base: ErasedProtocol['roles'], own: ErasedProtocol['roles']): RoleTimer[] {
+function timersAddedTo({ roles: base, renamed }: TimerBase, own: ErasedProtocol['roles']): AddedTimer[] {
   const formerRoles = renamedRoles(own, base)
   return Object.keys(own).flatMap((role) => {
     const [now, before] = [handledBy(own, role, 'timeout'), handledBy(base, formerRoles.get(role) ?? role, 'timeout')]
-    return now.length > before.length ? namesOnlyIn(now, before).map((name) => ({ role, name })) : []
+    const surplus = now.length - before.length
+    const names = surplus > 0 ? namesOnlyIn(now, before).filter((name) => !hasTimer(renamed, role, name)) : []
+    return names.map((name) => ({ role, name, mayBeRenamed: names.length > surplus }))
   })
 }
 
@@ -47,14 +56,14 @@ function timersAddedTo(base: ErasedProtocol['roles'], own: ErasedProtocol['roles
 export function noteAddedTimers(changed: ErasedProtocol, base: ErasedProtocol, kind: 'variant' | 'copy'): void {
   const { roles, bounds } = base
   if (changed.runtime !== undefined || timerBaseOf(base) !== undefined) return
-  if (timersAddedTo(roles, changed.roles).length === 0) return
-  const timerBase: TimerBase = { roles, isCopy: kind === 'copy', ...(bounds && { bounds }) }
-  Object.assign(changed, { [TIMER_BASE]: timerBase })
+  const renamed = [...(timerBaseOf(changed)?.renamed ?? []), ...timersWithCodeOfMissing(changed.roles, roles)]
+  const timerBase: TimerBase = { roles, renamed, isCopy: kind === 'copy', ...(bounds && { bounds }) }
+  if (timersAddedTo(timerBase, changed.roles).length > 0) Object.assign(changed, { [TIMER_BASE]: timerBase })
 }
 
-export function addedRoleTimersOf(definition: ErasedProtocol): RoleTimer[] {
+export function addedRoleTimersOf(definition: ErasedProtocol): AddedTimer[] {
   const base = timerBaseOf(definition)
-  return base === undefined ? [] : timersAddedTo(base.roles, definition.roles)
+  return base === undefined ? [] : timersAddedTo(base, definition.roles)
 }
 
 /** Returns sorted names for some timers of a definition. One whose name a timer outside of them has too is written `role.name`. */

@@ -47,3 +47,18 @@ export const renamedRoles = (own: Roles, base: Roles): Map<string, string> =>
     (role, original) => handlersOf(own, role).some((name) => handlersOf(base, original).includes(name)),
     () => true,
   )
+
+/** Compilers number identifiers and rewrite `undefined`, so neither counts. */
+const wordsOf = (handler: unknown): string[] => namesOnlyIn(String(handler).match(/[a-z]+/gi) ?? [], ['void', 'undefined'])
+
+/** The new timers whose handlers contain every word of the handler of a timer that their role has lost, apart from its name. */
+export function timersWithCodeOfMissing(own: Roles, base: Roles): { role: string; name: string }[] {
+  const formerRoles = renamedRoles(own, base)
+  return Object.keys(own).flatMap((role) => {
+    const now = own[role]!.definition.timeout ?? {}
+    const before = base[formerRoles.get(role) ?? role]?.definition.timeout ?? {}
+    const hasSameCode = (name: string, former: string): boolean =>
+      namesOnlyIn(wordsOf(before[former]), [...wordsOf(now[name]), ...wordsOf(former)]).length === 0
+    return [...pairRenamed(Object.keys(now), Object.keys(before), hasSameCode).keys()].map((name) => ({ role, name }))
+  })
+}

@@ -3,7 +3,7 @@
  * that was meant for retries or elections. But a retry spends it like any other, or the search would never end.
  */
 import { catchModelError } from '../base/catch-model-error.js'
-import { addedRoleTimersOf, hasTimer, type RoleTimer, timerLabels } from '../protocol/added-timers.js'
+import { type AddedTimer, addedRoleTimersOf, timerLabels } from '../protocol/added-timers.js'
 import type { ErasedProtocol } from '../protocol/protocol.js'
 import type { Reaction, Reactions } from './reactions.js'
 import { STIMULUS, stimulusOf } from './stimuli.js'
@@ -11,7 +11,7 @@ import { STIMULUS, stimulusOf } from './stimuli.js'
 export class FreeTimers {
   /** As reports and traces write them. */
   readonly names: readonly string[]
-  readonly #added: readonly RoleTimer[]
+  readonly #added: readonly AddedTimer[]
   /** Whether a firing is a retry, by the id of its first reaction. */
   readonly #isRetry = new Map<number, boolean>()
 
@@ -25,7 +25,7 @@ export class FreeTimers {
 
   /** Whether a timer that is set in this local state fires without spending a timeout. It may call the timer's handler. */
   has(local: number, timer: number, now: number): boolean {
-    if (!this.#isAdded(local, timer)) return false
+    if (this.#addedAs(local, timer) === undefined) return false
     const { reactions } = this
     // A handler that fails must fire, so that the failure is reported.
     const isRetry = catchModelError(() => {
@@ -38,16 +38,21 @@ export class FreeTimers {
     return isRetry !== true
   }
 
-  #isAdded(local: number, timer: number): boolean {
+  #addedAs(local: number, timer: number): AddedTimer | undefined {
     const { cluster, locals } = this.reactions
-    return hasTimer(this.#added, cluster.nodes[locals.nodeOf(local)]!.role, cluster.timers.nameOf(timer))
+    const [{ role }, name] = [cluster.nodes[locals.nodeOf(local)]!, cluster.timers.nameOf(timer)]
+    return this.#added.find((each) => each.role === role && each.name === name)
   }
 
   /** Whether the reaction leaves its node's state unchanged, and sets an added timer. */
   #retries({ before, after }: Reaction, fired: number): boolean {
     const { locals, cluster } = this.reactions
     const waiting = cluster.timers.in(locals.timersOf(before)).filter((timer) => timer !== fired)
-    const isSetAnew = (timer: number): boolean => this.#isAdded(before, timer) && !waiting.includes(timer)
+    const isSetAnew = (timer: number): boolean => {
+      const added = waiting.includes(timer) ? undefined : this.#addedAs(before, timer)
+      // Setting another timer that may be one of the base is no retry.
+      return added !== undefined && (!added.mayBeRenamed || added === this.#addedAs(before, fired))
+    }
     return locals.sameState(before, after) && cluster.timers.in(locals.timersOf(after)).some(isSetAnew)
   }
 }

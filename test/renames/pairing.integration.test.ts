@@ -113,5 +113,11 @@ test('a timer that is renamed does not keep an added one of its role from firing
     ],
     ['init: (context) => request(Consumer(), context)', "init: () => next(Consumer(), setTimer('begin'))"],
   ]
-  expect((await checkBoth(sink, [...beginsLater, inCode([/\bretry\b/g, 'resend'])])).codes).toEqual([0, 1])
+  const renamed = [...beginsLater, inCode([/\bretry\b/g, 'resend'])]
+  const { codes, reports } = await checkBoth(sink, renamed)
+  expect(codes).toEqual([0, 1])
+  expect(reports[0]).toContain('the added timers begin and flush,')
+  // The renamed timer is no longer recognised once its handler is rewritten.
+  const rewritten: Edit = ['(state.isDone ? next(state) : request(', '(state.offset === 2 ? next(state) : request(']
+  expect((await checkBoth(sink, [...renamed, rewritten])).codes).toEqual([0, 1])
 })

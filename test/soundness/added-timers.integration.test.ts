@@ -162,7 +162,9 @@ describe('the bound on timeouts', () => {
     expect(freeTimersOf(roles, 1)).toBeUndefined()
     expect(freeTimersOf({ ...roles, writer: renamed }, 0)).toEqual(['flush'])
     expect(freeTimersOf({ store, writer: renamed }, 0)).toBeUndefined()
-    // Either of two new timers may be the added one.
+    // Of two new timers, the renamed one is recognised by its code. Otherwise either may be the added one.
+    const { retry } = writer.definition.timeout!
+    expect(freeTimersOf({ store, writer: writerWith({ later: next, again: retry }) }, 0)).toEqual(['later'])
     expect(freeTimersOf({ store, writer: writerWith({ again: next, later: next }) }, 0)).toEqual(['again', 'later'])
   })
 
