@@ -1,5 +1,5 @@
 /** Pairs the names that only a changed model has with those that only its base has. What a name says is never considered. */
-import type { ErasedProtocol, ErasedRole } from './protocol.js'
+import type { ErasedProtocol } from './protocol.js'
 
 /** Whether what the changed model calls `own` could be what the base calls `original`. */
 type Likeness = (own: string, original: string) => boolean
@@ -33,7 +33,7 @@ type Roles = ErasedProtocol['roles']
 
 /** The names of the operations, messages or timers for which a role has handlers. An unknown role has none. */
 export const handledBy = (roles: Roles, role: string, table: 'invoke' | 'receive' | 'timeout'): string[] =>
-  Object.keys((roles[role]?.definition as ErasedRole | undefined)?.[table] ?? {})
+  Object.keys(roles[role]?.definition[table] ?? {})
 
 const handlersOf = (roles: Roles, role: string): string[] =>
   (['invoke', 'receive', 'timeout'] as const).flatMap((table) => handledBy(roles, role, table))
