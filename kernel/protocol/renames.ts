@@ -49,7 +49,8 @@ export const renamedRoles = (own: Roles, base: Roles): Map<string, string> =>
   )
 
 /** Compilers number identifiers and rewrite `undefined`, so neither counts. */
-const wordsOf = (handler: unknown): string[] => namesOnlyIn(String(handler).match(/[a-z]+/gi) ?? [], ['void', 'undefined'])
+const wordsOf = (handler: unknown): string[] =>
+  namesOnlyIn(String(handler).match(/[a-z]+/gi) ?? [], ['void', 'undefined'])
 
 /** The new timers whose handlers contain every word of the handler of a timer that their role has lost, apart from its name. */
 export function timersWithCodeOfMissing(own: Roles, base: Roles): { role: string; name: string }[] {

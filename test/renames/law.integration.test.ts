@@ -94,18 +94,24 @@ describe('with all properties', { tags: ['long'] }, () => {
     expect(report).toContain('expected an operation of register (read, write), got "put"')
   })
 
-  test.each(CASES.filter((each) => each !== refused))('$family.name keeps its exit codes if $kind is renamed', async (each) => {
-    for (const [design, code] of EXIT_CODES) {
-      const { check, config } = await renamedCopy(each, design)
-      await expectExit(code, check('--config', config))
-    }
-  })
+  test.each(CASES.filter((each) => each !== refused))(
+    '$family.name keeps its exit codes if $kind is renamed',
+    async (each) => {
+      for (const [design, code] of EXIT_CODES) {
+        const { check, config } = await renamedCopy(each, design)
+        await expectExit(code, check('--config', config))
+      }
+    },
+  )
 })
 
 const OF_COMMIT = CASES.filter(({ family }) => family.name === 'two-phase-commit')
 
 describe('in Vitest', { tags: ['long'] }, () => {
-  test.each(OF_COMMIT)('$family.name keeps its exit codes if $kind is renamed', async (each) => {
+  // Each of these checks has the full budget, so only the renames that decide a comparison are repeated.
+  const cases = OF_COMMIT.filter(({ kind }) => ['role', 'operation', 'message', 'property'].includes(kind))
+
+  test.each(cases)('$family.name keeps its exit codes if $kind is renamed', async (each) => {
     for (const [design, code] of EXIT_CODES) {
       const copy = await renamedCopy(each, design)
       await expectExit(code, copy.test(copy.config, copy.property))
