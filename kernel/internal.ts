@@ -3,21 +3,10 @@
 export { isCopied, markCopied } from './base/copied.js'
 export { guardDate } from './guards/ambient.js'
 export { defineInspection } from './guards/inspection.js'
-export {
-  addedRoleTimersOf,
-  addedTimersOf,
-  hasTimer,
-  noteAddedTimers,
-  noteFairness,
-  reusesTimerName,
-  timerLabels,
-  timersOf,
-  timersUnknownTo,
-} from './protocol/added-timers.js'
+export { addedTimersOf, noteAddedTimers, noteFairness } from './protocol/changes/index.js'
 export { findUnknownName } from './protocol/event-names.js'
 export { locateHandler } from './protocol/handler-location.js'
 export { baseOf, isDefinedByCall, isSimplifiable, markHasLemmas, markSimplifiable } from './protocol/provenance.js'
-export { handledBy, namesOnlyIn, pairRenamed, renamedRoles } from './protocol/renames.js'
 export { type RoleHandler, wrapAllHandlers, wrapHandlers } from './protocol/wrap-handlers.js'
 export { timeoutsSpentBy } from './run/run.js'
 export { observerTable, type ViewSource } from './run/view.js'

@@ -4,7 +4,7 @@ export { isProvedByDeclaredSearch, recordedProofOf } from './catalogue-suite.js'
 export { ASSERTIONS_HOLD, assertionsPlaceholder, isAssertionsProperty } from './kinds/assertions.js'
 export { fileCalling } from './kinds/caller.js'
 export { type ExpectedOutcome, isSampledConfig, nameOfConfig } from './kinds/conditions.js'
-export { type Exhaustive, exhaustiveSystem, type SearchCounts, withSearchedFaults } from './kinds/exhaustive.js'
+export { type Exhaustive, exhaustiveSystem, type SearchCounts } from './kinds/exhaustive.js'
 export {
   type Expected,
   expectedIn,

@@ -18,7 +18,7 @@ import {
   type Transition,
   type VocabularyShape,
 } from '../vocabulary/vocabulary.js'
-import { noteAddedTimers } from './added-timers.js'
+import { noteAddedTimers } from './changes/index.js'
 import type { AnyProtocol, ErasedProtocol, Protocol, ProtocolDefinition } from './protocol.js'
 import { checkProtocol, ROLE_OPTIONS, warnOfReplacedDurable } from './protocol-options.js'
 import { markExtended, registerRoles, registerVariant } from './provenance.js'

@@ -3,7 +3,7 @@
  * that was meant for retries or elections. But a retry spends it like any other, or the search would never end.
  */
 import { catchModelError } from '../base/catch-model-error.js'
-import { type AddedTimer, addedRoleTimersOf, timerLabels } from '../protocol/added-timers.js'
+import { type AddedTimer, addedRoleTimersOf, timerLabels } from '../protocol/changes/index.js'
 import type { ErasedProtocol } from '../protocol/protocol.js'
 import type { Reaction, Reactions } from './reactions.js'
 import { STIMULUS, stimulusOf } from './stimuli.js'

@@ -72,9 +72,3 @@ export function exhaustiveSystem({ definition }: AnyProtocol, { config, fields, 
     ...(faults === undefined ? {} : { faults }),
   }
 }
-
-/** An expectation that reads the configuration's `faults` sees the budgets that the search overrides. */
-export function withSearchedFaults(config: object, exhaustive: Exhaustive | undefined): object {
-  const { faults } = config as { readonly faults?: object }
-  return typeof faults === 'object' ? { ...config, faults: { ...faults, ...exhaustive?.faults } } : config
-}

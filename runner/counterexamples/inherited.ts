@@ -14,12 +14,10 @@ import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { isShipped, predicateOf, protocolName } from '../../kernel/index.js'
 import type { AnyProperty, Suite } from '../../properties/index.js'
 import {
-  expectedIn,
   expectedReason,
   hasStrictExpectation,
   isViolationAGuarantee,
   requiredOutcome,
-  withSearchedFaults,
 } from '../../properties/internal.js'
 import {
   baseOfProperty,
@@ -60,12 +58,16 @@ function isCopiedExpectation(target: Target, shipped: Suite, property: AnyProper
   const { configs } = protocol.definition
   const renames = renamesOf(protocol, shipped.protocol)
   const isNamed = typeof config === 'string'
-  const name = isNamed ? renames.configNameInBase(config) : undefined
+  const name = isNamed ? renames.configNameInBase(config) : 'unnamed'
   const namesake = isNamed ? renames.namesakeOf(config) : undefined
   const fields = renames.configInBase(isNamed ? configs[config]! : { ...Object.values(configs)[0], ...config })
-  const expectsViolation = (values: object): boolean =>
-    expectedReason(expectedIn(shipped, property, { name, config: withSearchedFaults(values, exhaustive) })) !==
-    undefined
+  const expectsViolation = (values: object): boolean => {
+    const definition = { ...shipped.protocol.definition, configs: { [name]: values } }
+    const suite = { ...shipped, protocol: { ...shipped.protocol, definition } }
+    // The values already include the fields of an exhaustive scope, but not its budgets.
+    const scope = exhaustive && { exhaustive: { name, config: name, faults: exhaustive.faults ?? {} } }
+    return expectedReason(expectationAt({ ...target, ...scope, suite, config: name }, property)) !== undefined
+  }
   try {
     if (namesake !== undefined && expectsViolation(namesake)) return true
     return acceptsConfig(shipped.protocol, fields) && expectsViolation(fields)

@@ -15,7 +15,7 @@ import {
   IMAGE_VERSION,
   ModelMismatch,
 } from '../../explore/exhaustive/index.js'
-import { reusesTimerName } from '../../kernel/internal.js'
+import { reusesTimerName } from '../../kernel/protocol/changes/index.js'
 import { type Cluster, duplicatesOnFifoLinks } from '../../kernel/system/index.js'
 import { UsageError } from '../platform/errors.js'
 import { writeBytes } from '../platform/files.js'

@@ -4,7 +4,7 @@ import { type AnyProtocol, System, type SystemOptions } from '../../../kernel/in
 import { Judge } from '../../judging/judge.js'
 import { acceptsConfig } from './accepts-config.js'
 import { MessageFields } from './message-fields.js'
-import type { Operation } from './operation-pairs.js'
+import type { DeclaredOperation } from './operation-pairs.js'
 import { type Renames, renamesOf } from './renames.js'
 import { recordingSettings } from './settings.js'
 
@@ -57,7 +57,7 @@ export class BaseModel {
       ...base,
       configs: { compared: baseConfig },
       cluster: () => Object.fromEntries(Object.keys(base.roles).map((role) => [role, countOf(role)])),
-      workload: () => operations().map((client) => client.flatMap((each) => counterpartsOf(each as Operation))),
+      workload: () => operations().map((client) => client.flatMap((each) => counterpartsOf(each as DeclaredOperation))),
       network: own.network ?? {},
       ...(own.clock && { clock: () => valueIn(own.clock, config) }),
       ...(base.byzantine === undefined && own.byzantine && { byzantine: own.byzantine }),

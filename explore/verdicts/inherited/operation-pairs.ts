@@ -4,11 +4,11 @@
  */
 import { getOrInsert, isRecord, listText } from '../../../kernel/base/index.js'
 import { type AnyProtocol, canonicalText, catchModelError, ModelError, toJson } from '../../../kernel/index.js'
-import { handledBy, namesOnlyIn } from '../../../kernel/internal.js'
+import { handledBy, namesOnlyIn } from '../../../kernel/protocol/changes/index.js'
 import { perConfig } from '../../../kernel/system/index.js'
 import { acceptsConfig } from './accepts-config.js'
 
-export interface Operation {
+export interface DeclaredOperation {
   readonly f: string
   readonly value?: unknown
   readonly at?: unknown
@@ -20,9 +20,9 @@ interface Scenario {
   readonly namesake: object | undefined
 }
 
-type Workload = readonly (readonly Operation[])[]
+type Workload = readonly (readonly DeclaredOperation[])[]
 
-export const textOf = (value: unknown): string => canonicalText(toJson(value ?? null))
+export const comparableText = (value: unknown): string => canonicalText(toJson(value ?? null))
 
 const operationNamesOf = ({ definition: { roles } }: AnyProtocol): string[] =>
   Object.keys(roles).flatMap((role) => handledBy(roles, role, 'invoke'))
@@ -34,7 +34,7 @@ function workloadIn({ name, definition }: AnyProtocol, config: object | undefine
 }
 
 /** The name of an operation, its fields, and the type or the fields of its value. */
-function shapeOf({ at: _, ...operation }: Operation): string {
+function shapeOf({ at: _, ...operation }: DeclaredOperation): string {
   const { f, value } = operation
   const type = isRecord(value) ? Object.keys(value).sort() : Array.isArray(value) ? 'list' : typeof value
   return JSON.stringify([f, Object.keys(operation).sort(), type])
@@ -75,13 +75,15 @@ export class OperationPairs {
   }
 
   /** See `Renames.operationsInBase`. */
-  counterpartsIn(scenario: Scenario): (operation: Operation) => Operation[] {
-    const byPlace = new Map(this.#pairsIn(scenario).map(([operation, original]) => [textOf(operation), original]))
+  counterpartsIn(scenario: Scenario): (operation: DeclaredOperation) => DeclaredOperation[] {
+    const byPlace = new Map(
+      this.#pairsIn(scenario).map(([operation, original]) => [comparableText(operation), original]),
+    )
     return (operation) => {
       // If only the name differs, the base keeps the arguments, which the user may have edited.
       const renamed = { ...operation, f: this.nameInBase(operation.f) }
       if (this.#baseShapes.has(shapeOf(renamed))) return [renamed]
-      const [original, isHandled] = [byPlace.get(textOf(operation)), this.#baseNames.includes(renamed.f)]
+      const [original, isHandled] = [byPlace.get(comparableText(operation)), this.#baseNames.includes(renamed.f)]
       if (original !== undefined && (original.f === renamed.f || !isHandled)) return [original]
       if (isHandled) return [renamed]
       this.#expectAdded(operation, scenario)
@@ -89,7 +91,7 @@ export class OperationPairs {
     }
   }
 
-  #expectAdded({ f }: Operation, scenario: Scenario): void {
+  #expectAdded({ f }: DeclaredOperation, scenario: Scenario): void {
     const used = this.#baseWorkloadsIn(scenario)[0]?.flatMap((client) => client.map((each) => each.f))
     const lost = namesOnlyIn(this.#missing, [...this.names.values()]).filter((name) => used?.includes(name) ?? true)
     if (lost.length > 0)
@@ -109,7 +111,7 @@ export class OperationPairs {
   }
 
   /** Places say nothing once an operation has been added or removed. */
-  #pairsIn(scenario: Scenario): (readonly [own: Operation, original: Operation])[] {
+  #pairsIn(scenario: Scenario): (readonly [own: DeclaredOperation, original: DeclaredOperation])[] {
     const sizesOf = (workload: Workload): string => workload.map(({ length }) => length).join()
     const own = workloadIn(this.own, scenario.config) ?? []
     const originals = this.#baseWorkloadsIn(scenario).find((workload) => sizesOf(workload) === sizesOf(own))

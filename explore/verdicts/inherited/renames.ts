@@ -1,9 +1,9 @@
 /** Expresses the configurations, operations and steps of a changed model in the names of its base. */
 import { getOrInsert, hasPlainPrototype } from '../../../kernel/base/index.js'
 import type { AnyProtocol, ScheduledEvent } from '../../../kernel/index.js'
-import { handledBy, pairRenamed, renamedRoles } from '../../../kernel/internal.js'
+import { handledBy, pairRenamed, renamedRoles } from '../../../kernel/protocol/changes/index.js'
 import { acceptsConfig } from './accepts-config.js'
-import { type Operation, OperationPairs, textOf } from './operation-pairs.js'
+import { comparableText, type DeclaredOperation, OperationPairs } from './operation-pairs.js'
 
 const known = new WeakMap<object, WeakMap<object, Renames>>()
 
@@ -27,7 +27,7 @@ export class Renames {
     private readonly base: AnyProtocol,
   ) {
     const [changed, original] = [own.definition, base.definition]
-    this.#baseConfigsText = textOf(Object.values(original.configs))
+    this.#baseConfigsText = comparableText(Object.values(original.configs))
     this.#roles = renamedRoles(changed.roles, original.roles)
     this.#messages = this.#pairHandlers('receive')
     this.#timers = this.#pairHandlers('timeout')
@@ -63,7 +63,7 @@ export class Renames {
     return Object.entries(config).every(
       ([field, value]) =>
         !Object.hasOwn(baseFields, field) ||
-        textOf(this.#translate(value, false)) === textOf(Reflect.get(original, field)) ||
+        comparableText(this.#translate(value, false)) === comparableText(Reflect.get(original, field)) ||
         !isAllowed(field, value),
     )
   }
@@ -102,7 +102,7 @@ export class Renames {
    * Returns a function that gives the base's operation for one of this configuration, or none for an added one. The function throws
    * `ModelError` for an operation that may be either added or renamed.
    */
-  operationsInBase(config: object, name: string | null): (operation: Operation) => Operation[] {
+  operationsInBase(config: object, name: string | null): (operation: DeclaredOperation) => DeclaredOperation[] {
     const counterpartsOf = this.#operations.counterpartsIn({ config, namesake: this.namesakeOf(name) })
     return (operation) =>
       counterpartsOf(operation).map((each) =>

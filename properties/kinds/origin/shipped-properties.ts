@@ -1,5 +1,5 @@
 /** Pairs the properties of an edited copy with those of the shipped suite, so that a rename changes nothing that they inherit. */
-import { namesOnlyIn, pairRenamed } from '../../../kernel/internal.js'
+import { namesOnlyIn, pairRenamed } from '../../../kernel/protocol/changes/index.js'
 import type { AnyProperty } from '../property-types.js'
 import type { Suite } from '../suite-types.js'
 

@@ -2,7 +2,7 @@
  * The timers that a variant or an edited copy adds to its base. The base's bound on timeouts and the fairness of its properties
  * were written without them, so neither may keep them from firing.
  */
-import type { Bounds, ErasedProtocol } from './protocol.js'
+import type { Bounds, ErasedProtocol } from '../protocol.js'
 import { handledBy, namesOnlyIn, renamedRoles, timersWithCodeOfMissing } from './renames.js'
 
 /** An enumerable key, so that `{ ...definition }` keeps the base. */

@@ -1,5 +1,5 @@
 /** Pairs the names that only a changed model has with those that only its base has. What a name says is never considered. */
-import type { ErasedProtocol } from './protocol.js'
+import type { ErasedProtocol } from '../protocol.js'
 
 /** Whether what the changed model calls `own` could be what the base calls `original`. */
 type Likeness = (own: string, original: string) => boolean
