@@ -22,7 +22,7 @@ interface Scenario {
 
 type Workload = readonly (readonly DeclaredOperation[])[]
 
-export const comparableText = (value: unknown): string => canonicalText(toJson(value ?? null))
+export const contentTextOf = (value: unknown): string => canonicalText(toJson(value ?? null))
 
 const operationNamesOf = ({ definition: { roles } }: AnyProtocol): string[] =>
   Object.keys(roles).flatMap((role) => handledBy(roles, role, 'invoke'))
@@ -77,13 +77,13 @@ export class OperationPairs {
   /** See `Renames.operationsInBase`. */
   counterpartsIn(scenario: Scenario): (operation: DeclaredOperation) => DeclaredOperation[] {
     const byPlace = new Map(
-      this.#pairsIn(scenario).map(([operation, original]) => [comparableText(operation), original]),
+      this.#pairsIn(scenario).map(([operation, original]) => [contentTextOf(operation), original]),
     )
     return (operation) => {
       // If only the name differs, the base keeps the arguments, which the user may have edited.
       const renamed = { ...operation, f: this.nameInBase(operation.f) }
       if (this.#baseShapes.has(shapeOf(renamed))) return [renamed]
-      const [original, isHandled] = [byPlace.get(comparableText(operation)), this.#baseNames.includes(renamed.f)]
+      const [original, isHandled] = [byPlace.get(contentTextOf(operation)), this.#baseNames.includes(renamed.f)]
       if (original !== undefined && (original.f === renamed.f || !isHandled)) return [original]
       if (isHandled) return [renamed]
       this.#expectAdded(operation, scenario)

@@ -3,7 +3,7 @@ import { getOrInsert, hasPlainPrototype } from '../../../kernel/base/index.js'
 import type { AnyProtocol, ScheduledEvent } from '../../../kernel/index.js'
 import { handledBy, pairRenamed, renamedRoles } from '../../../kernel/protocol/changes/index.js'
 import { acceptsConfig } from './accepts-config.js'
-import { comparableText, type DeclaredOperation, OperationPairs } from './operation-pairs.js'
+import { contentTextOf, type DeclaredOperation, OperationPairs } from './operation-pairs.js'
 
 const known = new WeakMap<object, WeakMap<object, Renames>>()
 
@@ -27,7 +27,7 @@ export class Renames {
     private readonly base: AnyProtocol,
   ) {
     const [changed, original] = [own.definition, base.definition]
-    this.#baseConfigsText = comparableText(Object.values(original.configs))
+    this.#baseConfigsText = contentTextOf(Object.values(original.configs))
     this.#roles = renamedRoles(changed.roles, original.roles)
     this.#messages = this.#pairHandlers('receive')
     this.#timers = this.#pairHandlers('timeout')
@@ -63,7 +63,7 @@ export class Renames {
     return Object.entries(config).every(
       ([field, value]) =>
         !Object.hasOwn(baseFields, field) ||
-        comparableText(this.#translate(value, false)) === comparableText(Reflect.get(original, field)) ||
+        contentTextOf(this.#translate(value, false)) === contentTextOf(Reflect.get(original, field)) ||
         !isAllowed(field, value),
     )
   }
