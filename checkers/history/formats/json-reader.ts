@@ -9,6 +9,7 @@ import { showValue } from '../../../kernel/base/index.js'
 import { eachForm } from '../bytes/forms.js'
 import { eachLine } from '../bytes/lines.js'
 import { HistoryError } from '../error.js'
+import { dropReceipts } from '../receipts.js'
 import { Collector, type ReaderOptions, type Recorded, type RecordedHistory } from '../recorded.js'
 import { decodeText, peek, type Source, type SourceLine, sourceLocation } from '../source.js'
 import { addInvocations } from './completions.js'
@@ -19,6 +20,7 @@ import { isOpenAtEnd, type JsonObject } from './json-object.js'
 import { jsonOperations } from './json-operations.js'
 import { findObjectAfterPrefix, hasTimedOperationLine, jsonShapeOf, withoutWrapping } from './json-shape.js'
 import { suggestedModel } from './suggest.js'
+import { numberUnnamedEvents } from './unnamed-clients.js'
 
 export function readJson(format: string, given: Source, options: ReaderOptions): Recorded {
   const { head, source } = peek(given)
@@ -133,8 +135,10 @@ class JsonReader {
     if (declaredDefaults === undefined) {
       const assumed = addInvocations(table, events.isNameless)
       if (assumed !== undefined) collector.note(assumed)
+      else if (events.isNameless) numberUnnamedEvents(collector)
       splitPairs(collector, false)
-    }
+    } else if (events.isNameless) numberUnnamedEvents(collector)
+    for (const f of events.mayGiveReceipts) dropReceipts(collector, f)
     return collector.finish((table) => {
       const model = declaredDefaults?.model ?? suggestedModel(table)
       return { ...declaredDefaults, ...(model === undefined ? {} : { model }) }
