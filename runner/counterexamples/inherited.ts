@@ -7,6 +7,7 @@ import {
   acceptsConfig,
   type BaseComparison,
   type InheritedExpectation,
+  renamesOf,
 } from '../../explore/verdicts/inherited/index.js'
 import { getOrInsert } from '../../kernel/base/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
@@ -18,7 +19,7 @@ import {
   hasSameCode,
   isInheritedByChangedCode,
   isViolationAGuarantee,
-  originalOfCopy,
+  originalsOfProperty,
   type PropertyBase,
 } from '../../properties/kinds/origin/index.js'
 import { expectationAt, expectedViolationReason, type Target } from '../loading/targets.js'
@@ -42,19 +43,30 @@ function findExcusingBase(target: Target, name: string): PropertyBase | null {
   const property = propertyNamed(target, name)
   const base = property && target.caughtBy === null ? baseOfProperty(target.suite, property) : undefined
   if (property === undefined || base === undefined || expectationAt(target, property).type === 'holds') return null
-  return base.copiedSuite === undefined || isCopiedExpectation(target, base.copiedSuite, base.property) ? base : null
+  const { copiedSuite, candidates = [base.property] } = base
+  if (copiedSuite === undefined) return base
+  return candidates.some((original) => isCopiedExpectation(target, copiedSuite, original)) ? base : null
 }
 
 /** A copy's expectation is its author's own where the shipped suite has none, or cannot have the configuration. */
 function isCopiedExpectation(target: Target, shipped: Suite, property: AnyProperty): boolean {
-  const { config, protocol } = target
-  const hasNamesake = typeof config === 'string' && Object.hasOwn(shipped.protocol.definition.configs, config)
-  const fields = typeof config === 'string' ? protocol.definition.configs[config]! : config
-  const expectsViolation = (suite: Suite): boolean =>
-    expectedReason(expectationAt({ ...target, suite }, property)) !== undefined
+  const { config, protocol, exhaustive } = target
+  const { configs } = protocol.definition
+  const renames = renamesOf(protocol, shipped.protocol)
+  const isNamed = typeof config === 'string'
+  const name = isNamed ? renames.configNameInBase(config) : 'unnamed'
+  const namesake = isNamed ? renames.namesakeOf(config) : undefined
+  const fields = renames.configInBase(isNamed ? configs[config]! : { ...Object.values(configs)[0], ...config })
+  const expectsViolation = (values: object): boolean => {
+    const definition = { ...shipped.protocol.definition, configs: { [name]: values } }
+    const suite = { ...shipped, protocol: { ...shipped.protocol, definition } }
+    // The values already include the fields of an exhaustive scope, but not its budgets.
+    const scope = exhaustive && { exhaustive: { name, config: name, faults: exhaustive.faults ?? {} } }
+    return expectedReason(expectationAt({ ...target, ...scope, suite, config: name }, property)) !== undefined
+  }
   try {
-    if (hasNamesake && expectsViolation(shipped)) return true
-    return acceptsConfig(shipped.protocol, fields) && expectsViolation({ ...shipped, protocol })
+    if (namesake !== undefined && expectsViolation(namesake)) return true
+    return acceptsConfig(shipped.protocol, fields) && expectsViolation(fields)
   } catch {
     // The shipped expectation reads a field that the copy has removed, so it says nothing about this configuration.
     return false
@@ -107,7 +119,8 @@ function inheritedExpectation(
   const base = excusingBase(target, name)
   if (base === undefined || verdict === 'unknown') return undefined
   const property = propertyNamed(target, name)!
-  if (verdict === 'valid' && isViolationAGuarantee(property)) return undefined
+  // An expectation that may be the user's own still requires its violation.
+  if (verdict === 'valid' && (isViolationAGuarantee(property) || base.candidates !== undefined)) return undefined
   const declared = expectationAt(target, property)
   const because = expectedReason(declared)
   const common = { from: protocolName(base.protocol), ...(because !== undefined && { because }) }
@@ -153,7 +166,7 @@ export function isInheritedGuarantee(target: Target, name: string): boolean {
   const { suite } = target
   const property = propertyNamed(target, name)
   if (property === undefined || property.lemma) return false
-  if (originalOfCopy(suite)?.properties.some((each) => each.name === name)) return true
+  if (originalsOfProperty(suite, name).length > 0) return true
   return (
     suite.protocol.variant !== null && (isShipped(predicateOf(property)) || isInheritedByChangedCode(suite, property))
   )
