@@ -18,11 +18,15 @@ const isPlain = (value: unknown): value is Record<string, unknown> =>
 export const isOpenEntry = (value: unknown): value is OpenEntry =>
   isPlain(value) && Object.hasOwn(value, 'anyOf') && !Object.prototype.propertyIsEnumerable.call(value, 'f')
 
-/** The operations of an entry. Other data with a field `anyOf`, such as a JSON schema, has none. */
-const operationsIn = (value: unknown): Record<string, unknown>[] => {
-  if (isOpenEntry(value)) return Array.isArray(value.anyOf) ? value.anyOf.flatMap(operationsIn) : []
-  return isPlain(value) && typeof value.f === 'string' ? [value] : []
-}
+/** The options of an entry, without the `at` that it may give them. Any other entry is its own only option. */
+export const optionsIn = (entry: unknown): unknown[] =>
+  isOpenEntry(entry) && Array.isArray(entry.anyOf) ? entry.anyOf.flatMap(optionsIn) : [entry]
+
+/** Other data with a field `anyOf`, such as a JSON schema, has no operations. */
+const operationsIn = (entry: OpenEntry): Record<string, unknown>[] =>
+  optionsIn(entry)
+    .filter(isPlain)
+    .filter((option) => typeof option.f === 'string')
 
 const guardedConfigs = new WeakMap<object, object>()
 

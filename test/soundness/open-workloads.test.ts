@@ -7,11 +7,13 @@ import { stepperOf } from '../../explore/analyses/stepper/index.js'
 import { type Checkpoint, searchOf } from '../../explore/exhaustive/index.js'
 import { activityOf } from '../../explore/judging/coverage/activity.js'
 import { fairnessFlaw } from '../../explore/liveness/graph/labels.js'
+import { OperationPairs } from '../../explore/verdicts/inherited/operation-pairs.js'
 import { schedules } from '../../explore/walks/schedules.js'
 import { anyTransaction, type Run, replayExactly, System } from '../../kernel/index.js'
 import { guardOpenEntries } from '../../kernel/internal.js'
 import { suite } from '../../properties/index.js'
 import { parseTrace } from '../../traces/index.js'
+import { erased, toy, toyWords } from '../protocols.js'
 import { type OpenScenario, propertiesFor, protocolWith } from './differential/open-protocol.js'
 
 const [read, write, stop] = [{ f: 'read' }, { f: 'write', value: 1 }, { f: 'stop' }] as const
@@ -147,4 +149,16 @@ test('a search resumes from a checkpoint with the same result', () => {
   const resumed = searchOf(protocol, properties, { checkpoints: { offer: () => {}, last } }).run()
   expect(resumed.resumed!.states).toBeGreaterThan(1)
   expect(resumed).toMatchObject({ distinct, generated, end: 'complete' })
+})
+
+test('a renamed option is paired with the option of the base in its place', () => {
+  const modelWith = (names: readonly string[]) => {
+    const invoke = Object.fromEntries(names.map((f) => [f, (state: unknown) => toyWords.next(state)]))
+    return erased(toy({ invoke } as never, { workload: [[{ anyOf: names.map((f) => ({ f })) } as never]] }))
+  }
+  const config = { nodes: 1 }
+  const pairs = new OperationPairs(modelWith(['get', 'write']), modelWith(['read', 'write']), [
+    { config, namesake: config },
+  ])
+  expect(pairs.names).toEqual(new Map([['get', 'read']]))
 })

@@ -1,6 +1,7 @@
 /** Runs the code of a base in the scenarios of a changed model. */
 import { getOrInsert } from '../../../kernel/base/index.js'
 import { type AnyProtocol, System, type SystemOptions } from '../../../kernel/index.js'
+import { optionsIn } from '../../../kernel/internal.js'
 import { Judge } from '../../judging/judge.js'
 import { acceptsConfig } from './accepts-config.js'
 import { MessageFields } from './message-fields.js'
@@ -52,12 +53,16 @@ export class BaseModel {
         ? nodes.filter((node) => this.renames.roleInBase(node.role) === role).length
         : valueIn<Record<string, number>>(base.cluster, baseConfig)[role]!
     const counterpartsOf = this.renames.operationsInBase(config, this.requested.cluster.configName)
+    const entriesInBase = (entry: unknown): unknown[] => {
+      const anyOf = optionsIn(entry).flatMap((option) => counterpartsOf(option as DeclaredOperation))
+      return anyOf.length > 1 ? [{ anyOf }] : anyOf
+    }
     const operations = (): readonly (readonly unknown[])[] => workload ?? valueIn(own.workload, config)
     const definition = {
       ...base,
       configs: { compared: baseConfig },
       cluster: () => Object.fromEntries(Object.keys(base.roles).map((role) => [role, countOf(role)])),
-      workload: () => operations().map((client) => client.flatMap((each) => counterpartsOf(each as DeclaredOperation))),
+      workload: () => operations().map((client) => client.flatMap(entriesInBase)),
       network: own.network ?? {},
       ...(own.clock && { clock: () => valueIn(own.clock, config) }),
       ...(base.byzantine === undefined && own.byzantine && { byzantine: own.byzantine }),

@@ -4,6 +4,7 @@
  */
 import { getOrInsert, isRecord, listText } from '../../../kernel/base/index.js'
 import { type AnyProtocol, canonicalText, catchModelError, ModelError, toJson } from '../../../kernel/index.js'
+import { optionsIn } from '../../../kernel/internal.js'
 import { handledBy, namesOnlyIn } from '../../../kernel/protocol/changes/index.js'
 import { perConfig } from '../../../kernel/system/index.js'
 import { acceptsConfig } from './accepts-config.js'
@@ -20,7 +21,8 @@ interface Scenario {
   readonly namesake: object | undefined
 }
 
-type Workload = readonly (readonly DeclaredOperation[])[]
+/** By client and position, the options of each entry. */
+type Workload = readonly (readonly (readonly DeclaredOperation[])[])[]
 
 export const contentTextOf = (value: unknown): string => canonicalText(toJson(value ?? null))
 
@@ -29,8 +31,9 @@ const operationNamesOf = ({ definition: { roles } }: AnyProtocol): string[] =>
 
 /** A base may be unable to read a configuration of the changed model. */
 function workloadIn({ name, definition }: AnyProtocol, config: object | undefined): Workload | undefined {
-  const workload = config && catchModelError(() => perConfig<Workload>(name, 'workload', definition.workload, config))
-  return Array.isArray(workload) && workload.every(Array.isArray) ? workload : undefined
+  const workload = config && catchModelError(() => perConfig<unknown>(name, 'workload', definition.workload, config))
+  if (!Array.isArray(workload) || !workload.every(Array.isArray)) return undefined
+  return workload.map((entries) => entries.map((entry) => optionsIn(entry) as DeclaredOperation[]))
 }
 
 /** The name of an operation, its fields, and the type or the fields of its value. */
@@ -57,7 +60,7 @@ export class OperationPairs {
     this.#baseNames = operationNamesOf(base)
     this.#missing = namesOnlyIn(this.#baseNames, operationNamesOf(own))
     const workloads = Object.values(base.definition.configs).flatMap((config) => workloadIn(base, config) ?? [])
-    this.#baseShapes = new Set(workloads.flat().map(shapeOf))
+    this.#baseShapes = new Set(workloads.flat(2).map(shapeOf))
     for (const [{ f }, original] of this.#missing.length === 0 ? [] : scenarios.flatMap((each) => this.#pairsIn(each)))
       if (!this.#baseNames.includes(f) && this.#missing.includes(original.f))
         getOrInsert(this.#replaced, f, () => new Set<string>()).add(original.f)
@@ -92,7 +95,7 @@ export class OperationPairs {
   }
 
   #expectAdded({ f }: DeclaredOperation, scenario: Scenario): void {
-    const used = this.#baseWorkloadsIn(scenario)[0]?.flatMap((client) => client.map((each) => each.f))
+    const used = this.#baseWorkloadsIn(scenario)[0]?.flatMap((client) => client.flat().map((each) => each.f))
     const lost = namesOnlyIn(this.#missing, [...this.names.values()]).filter((name) => used?.includes(name) ?? true)
     if (lost.length > 0)
       throw new ModelError(
@@ -107,15 +110,17 @@ export class OperationPairs {
     return configs
       .map((each) => workloadIn(this.base, each))
       .filter((workload) => workload !== undefined)
-      .filter((workload) => workload.flat().every(({ f }) => this.#baseNames.includes(f)))
+      .filter((workload) => workload.flat(2).every(({ f }) => this.#baseNames.includes(f)))
   }
 
-  /** Places say nothing once an operation has been added or removed. */
+  /** Places say nothing once an operation has been added or removed, nor within an entry once an option has. */
   #pairsIn(scenario: Scenario): (readonly [own: DeclaredOperation, original: DeclaredOperation])[] {
     const sizesOf = (workload: Workload): string => workload.map(({ length }) => length).join()
     const own = workloadIn(this.own, scenario.config) ?? []
     const originals = this.#baseWorkloadsIn(scenario).find((workload) => sizesOf(workload) === sizesOf(own))
-    const operations = own.flat()
-    return originals?.flat().map((original, i) => [operations[i]!, original] as const) ?? []
+    const entries = own.flat()
+    return (originals?.flat() ?? []).flatMap((options, i) =>
+      options.length === entries[i]!.length ? options.map((original, j) => [entries[i]![j]!, original] as const) : [],
+    )
   }
 }
