@@ -6,6 +6,7 @@
 
 import { is } from 'immutable'
 import type { AnyProtocol, Clock } from '../kernel/index.js'
+import { type Entry, optionsOf, type Request } from './reference-workload.js'
 import {
   type ReferenceEvent,
   type ReferenceNode,
@@ -47,16 +48,6 @@ interface RoleTable {
   receive?: Record<string, Handler>
   timeout?: Record<string, Handler>
 }
-interface Request {
-  f: string
-  value?: unknown
-  at?: string | string[]
-}
-
-type Entry = Request | { anyOf: Entry[]; at?: string | string[] }
-
-const optionsOf = (entry: Entry): Request[] =>
-  'anyOf' in entry ? entry.anyOf.flatMap((each) => optionsOf({ ...(entry.at && { at: entry.at }), ...each })) : [entry]
 
 export class Reference {
   readonly #roles: Record<string, RoleTable>

@@ -37,7 +37,6 @@ export {
   systemOf,
   systemOptionsOf,
 } from './replay.js'
-export { scheduleOfTrace } from './schedule.js'
 export { maskTrace, rememberSecretsInTrace } from './secrets.js'
 export {
   type FailingSystem,

@@ -1,7 +1,8 @@
 /** States how wide a pass is: its nodes, clients, faults and bounds, and the settings of its design. */
 import { listText } from '../../kernel/base/index.js'
 import { BUDGETS, type Budgets, catchModelError, modelKind } from '../../kernel/index.js'
-import { buildCluster, type Cluster, isBound, workloadCountOf } from '../../kernel/system/index.js'
+import { buildCluster, type Cluster, isBound } from '../../kernel/system/index.js'
+import { workloadCountOf } from '../../kernel/system/workload/index.js'
 import { limitsText } from '../../runner/check/wording/index.js'
 import { configName, type Target } from '../../runner/loading/index.js'
 import { count, workloadsText } from '../../traces/render/index.js'

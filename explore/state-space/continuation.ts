@@ -15,7 +15,7 @@ import {
   timeoutEvent,
 } from '../../kernel/index.js'
 import { keptDeliveries, ticksUntilWork } from '../../kernel/internal.js'
-import { isListedInvocation, type Listing, openEntriesLeft } from '../../kernel/system/index.js'
+import { isListedInvocation, type Listing, openEntriesLeft } from '../../kernel/system/workload/index.js'
 
 export interface ContinuationOptions {
   /** Whether a client may give up, if the configuration allows that. */

@@ -4,7 +4,7 @@
  */
 
 import { type AnyProtocol, canonicalText, configWith, ModelError, toJson } from '../../kernel/index.js'
-import { guardOpenEntries } from '../../kernel/internal.js'
+import { guardOpenEntries } from '../../kernel/system/workload/index.js'
 import { describeValue } from '../../kernel/value/index.js'
 import type { DeclaredRemedies, RemedyOptions } from './remedy.js'
 

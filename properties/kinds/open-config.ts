@@ -1,7 +1,7 @@
 /** The configuration as the conditions of properties see it, if the workload is open. */
 import { getOrInsert } from '../../kernel/base/index.js'
 import { type AnyProtocol, ModelError } from '../../kernel/index.js'
-import { guardOpenEntries, isOpenEntry } from '../../kernel/internal.js'
+import { guardOpenEntries, isOpenEntry } from '../../kernel/system/workload/index.js'
 
 const knownConfigs = new WeakMap<AnyProtocol, WeakMap<object, object>>()
 

@@ -10,7 +10,7 @@ import { fairnessFlaw } from '../../explore/liveness/graph/labels.js'
 import { OperationPairs } from '../../explore/verdicts/inherited/operation-pairs.js'
 import { schedules } from '../../explore/walks/schedules.js'
 import { anyTransaction, type Run, replayExactly, System } from '../../kernel/index.js'
-import { guardOpenEntries } from '../../kernel/internal.js'
+import { guardOpenEntries } from '../../kernel/system/workload/index.js'
 import { suite } from '../../properties/index.js'
 import { parseTrace } from '../../traces/index.js'
 import { erased, toy, toyWords } from '../protocols.js'
@@ -142,7 +142,10 @@ test('a search resumes from a checkpoint with the same result', () => {
   const [protocol, properties] = [protocolWith({ ...OPEN, faults: { crash: 1, restart: 1 } }), propertiesFor(2).slice(1, 2)]
   const taken: Checkpoint[] = []
   const offer = (take: () => Checkpoint): void => {
-    taken.push(take())
+    // The image aliases the memory of the running search.
+    const { image, ...rest } = take()
+    const [tables, states, log] = [image.tables.slice(), image.states.slice(), image.log.slice()]
+    taken.push({ ...structuredClone(rest), image: { ...image, tables, states, log } })
   }
   const { distinct, generated } = searchOf(protocol, properties, { checkpoints: { offer } }).run()
   const last = taken[Math.floor(taken.length / 2)]

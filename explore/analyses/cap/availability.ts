@@ -19,7 +19,8 @@ import {
   type State,
   System,
 } from '../../../kernel/index.js'
-import { clientWord, listedOperationsOf, operationsOf } from '../../../kernel/system/index.js'
+import { clientWord } from '../../../kernel/system/index.js'
+import { listedOperationsOf, operationsOf } from '../../../kernel/system/workload/index.js'
 import { citeStep, explanationFields } from '../../../traces/explanation/index.js'
 import { recordTrace, type Trace } from '../../../traces/index.js'
 import { count } from '../../../traces/render/index.js'

@@ -6,7 +6,8 @@
  * messages.
  */
 import { clientOf, EVENT, type State, type System } from '../../../kernel/index.js'
-import { clientWord, listedOperationsOf } from '../../../kernel/system/index.js'
+import { clientWord } from '../../../kernel/system/index.js'
+import { listedOperationsOf } from '../../../kernel/system/workload/index.js'
 import {
   type ChainedState,
   positionInFlight,

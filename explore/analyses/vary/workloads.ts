@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { type AnyField, canonicalText, toJson } from '../../../kernel/index.js'
-import { isOpenEntry } from '../../../kernel/internal.js'
+import { isOpenEntry } from '../../../kernel/system/workload/index.js'
 
 /** One list per client. An item is an operation with an `f`, a transaction given as a list of steps, or an `{ anyOf }`, which is kept whole. */
 export type ClientLists = readonly (readonly unknown[])[]

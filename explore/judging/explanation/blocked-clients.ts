@@ -1,7 +1,8 @@
 /** Explains why a client of an open workload does nothing, although some of its options could be invoked. */
 import { requiresProgress } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, ModelError, type Run } from '../../../kernel/index.js'
-import { buildCluster, isBlocked } from '../../../kernel/system/index.js'
+import { buildCluster } from '../../../kernel/system/index.js'
+import { isBlocked } from '../../../kernel/system/workload/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { ExplanationSentence } from '../../../traces/explanation/index.js'
 

@@ -17,7 +17,8 @@ import {
   type System,
   toJson,
 } from '../../../kernel/index.js'
-import { hasBlockedOption, KINDS, losingNodeOf, sortInFlight } from '../../../kernel/system/index.js'
+import { KINDS, losingNodeOf, sortInFlight } from '../../../kernel/system/index.js'
+import { hasBlockedOption } from '../../../kernel/system/workload/index.js'
 import type { RelativeView } from '../../../properties/internal.js'
 import { ClusterSpace } from '../../state-space/cluster-space.js'
 import { runTo } from '../../state-space/path.js'

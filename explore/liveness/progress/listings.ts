@@ -4,7 +4,7 @@
  */
 import { makeWarning } from '../../../kernel/guards/index.js'
 import type { State, System } from '../../../kernel/index.js'
-import { type Listing, openEntriesLeft, type WorkloadEntry } from '../../../kernel/system/index.js'
+import { type Listing, openEntriesLeft, type WorkloadEntry } from '../../../kernel/system/workload/index.js'
 
 /** `all` is for a proof, and `some` for states that are only a sample themselves. */
 export type ProbedWorkloads = 'all' | 'some'

@@ -1,7 +1,7 @@
 /** Runs the code of a base in the scenarios of a changed model. */
 import { getOrInsert } from '../../../kernel/base/index.js'
 import { type AnyProtocol, System, type SystemOptions } from '../../../kernel/index.js'
-import { optionsIn } from '../../../kernel/internal.js'
+import { optionsIn } from '../../../kernel/system/workload/index.js'
 import { Judge } from '../../judging/judge.js'
 import { acceptsConfig } from './accepts-config.js'
 import { MessageFields } from './message-fields.js'

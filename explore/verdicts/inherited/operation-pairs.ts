@@ -4,7 +4,7 @@
  */
 import { getOrInsert, isRecord, listText } from '../../../kernel/base/index.js'
 import { type AnyProtocol, canonicalText, catchModelError, ModelError, toJson } from '../../../kernel/index.js'
-import { optionsIn } from '../../../kernel/internal.js'
+import { optionsIn } from '../../../kernel/system/workload/index.js'
 import { handledBy, namesOnlyIn } from '../../../kernel/protocol/changes/index.js'
 import { perConfig } from '../../../kernel/system/index.js'
 import { acceptsConfig } from './accepts-config.js'

@@ -1,6 +1,6 @@
 /** Draws the operations of an open workload before a run, so that many options do not make an invocation more likely. */
 import { EVENT, kindOf } from '../../../kernel/index.js'
-import { isListedInvocation } from '../../../kernel/system/index.js'
+import { isListedInvocation } from '../../../kernel/system/workload/index.js'
 import type { Scheduler } from './scheduler.js'
 
 /** The run is one of the drawn workload, so it ends if only other options are enabled. A listed workload draws nothing. */

@@ -1,10 +1,10 @@
 /** The options that are left in a state of an open workload, and the listed workloads that they stand for. */
-import type { Json } from '../base/json.js'
-import { invokedCount } from './client-word.js'
-import { clientOf, optionOf } from './events.js'
-import type { State } from './layout.js'
-import type { SystemTables } from './tables.js'
-import type { ClientWorkload, WorkloadEntry, WorkloadJson, WorkloadOperation } from './workload.js'
+import type { Json } from '../../base/json.js'
+import { invokedCount } from '../client-word.js'
+import { clientOf, optionOf } from '../events.js'
+import type { State } from '../layout.js'
+import type { SystemTables } from '../tables.js'
+import type { ClientWorkload, WorkloadEntry, WorkloadJson, WorkloadOperation } from './entries.js'
 
 /** One listed workload of an open one: the option of each entry, by client and position. */
 export type Listing = readonly (readonly number[])[]

@@ -3,13 +3,13 @@
  * with such an entry is open, and stands for the union of the listed workloads that take one option of each entry.
  */
 import { isImmutable } from 'immutable'
-import { ModelError } from '../base/errors.js'
-import { type Json, toJson } from '../base/json.js'
-import type { NodeId, OpId } from '../base/scheduled-event.js'
-import { isOpenEntry, OPTIONS_MAX } from '../protocol/open-entries.js'
-import { deepFreeze, findFlaw } from '../value/flaw.js'
-import { describeValue } from '../value/index.js'
-import type { ErasedRole } from '../vocabulary/vocabulary.js'
+import { ModelError } from '../../base/errors.js'
+import { type Json, toJson } from '../../base/json.js'
+import type { NodeId, OpId } from '../../base/scheduled-event.js'
+import { isOpenEntry, OPTIONS_MAX } from '../../protocol/open-entries.js'
+import { deepFreeze, findFlaw } from '../../value/flaw.js'
+import { describeValue } from '../../value/index.js'
+import type { ErasedRole } from '../../vocabulary/vocabulary.js'
 
 export interface WorkloadOperation {
   readonly id: OpId

@@ -1,6 +1,6 @@
 /** The events of a trace, for taking them in a system with another workload than the trace's own. */
-import type { Json, ScheduledEvent } from '../kernel/index.js'
-import type { Trace } from './trace.js'
+import type { Json, ScheduledEvent } from '../../kernel/index.js'
+import type { Trace } from '../trace.js'
 
 /** The options of an open workload may differ in fields that only the trace's workload has, so its invocations get those. */
 export function scheduleOfTrace({ steps, workload, clients }: Trace): ScheduledEvent[] {

@@ -1,7 +1,7 @@
 /** The entries of all clients, by index. A handler completes an operation by its id, which the options of an entry share. */
-import { getOrInsert } from '../base/index.js'
-import type { Completion } from './completions.js'
-import type { ClientWorkload, WorkloadEntry, WorkloadOperation } from './workload.js'
+import { getOrInsert } from '../../base/index.js'
+import type { Completion } from '../completions.js'
+import type { ClientWorkload, WorkloadEntry, WorkloadOperation } from './entries.js'
 
 export class EntryTable {
   readonly indices: ReadonlyMap<string, number>
