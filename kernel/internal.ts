@@ -3,7 +3,7 @@
 export { isCopied, markCopied } from './base/copied.js'
 export { guardDate } from './guards/ambient.js'
 export { defineInspection } from './guards/inspection.js'
-export { addedTimersOf, noteAddedTimers, noteFairness, timersUnknownTo } from './protocol/added-timers.js'
+export { addedTimersOf, noteAddedTimers, noteFairness } from './protocol/changes/index.js'
 export { findUnknownName } from './protocol/event-names.js'
 export { locateHandler } from './protocol/handler-location.js'
 export { baseOf, isDefinedByCall, isSimplifiable, markHasLemmas, markSimplifiable } from './protocol/provenance.js'
