@@ -13,6 +13,7 @@ import type { Fairness } from '../../properties/internal.js'
 import { isCopyRegistered, originalsOfProperty, registerCopy } from '../../properties/kinds/origin/index.js'
 import { PACKAGE } from '../platform/package-paths.js'
 import { isShippedName } from './model-specifier.js'
+import { translateRenamedOperations } from './renamed-operations.js'
 import { shippedSuite } from './shipped.js'
 
 /** What `init --from` rewrites: the imports of the model's own files and of Faultline, and one option. */
@@ -95,7 +96,9 @@ export async function registerCopies(suites: Map<string, Suite>): Promise<Map<st
     if (suite.copiedFrom !== undefined && !isCopyRegistered(suite)) {
       const original = isEditedCopy(suite) ? await shippedSuite(suite.copiedFrom) : undefined
       registerCopy(suite, original)
-      if (original !== undefined) noteTimersOfCopy(suite, original)
+      if (original === undefined) continue
+      noteTimersOfCopy(suite, original)
+      translateRenamedOperations(suite, original)
     }
   return suites
 }

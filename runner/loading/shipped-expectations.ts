@@ -2,7 +2,7 @@
 import { isShipped, modelKind, predicateOf } from '../../kernel/index.js'
 import type { AnyProperty, Suite } from '../../properties/index.js'
 import { ofMachine } from '../../properties/internal.js'
-import { inheritedFrom } from '../../properties/kinds/origin/index.js'
+import { inheritedFrom, originalsOfProperty } from '../../properties/kinds/origin/index.js'
 import { isInCatalogue } from './copies.js'
 import { shippedSuite } from './shipped.js'
 
@@ -14,6 +14,8 @@ export async function hasShippedExpectation(suite: Suite, property: AnyProperty)
   const origin = inheritedFrom(suite, property) ?? protocol
   const parts = [modelKind(origin).declaredModel(origin), predicateOf(ofMachine(property) ?? property)]
   if (parts.every(isShipped)) return true
+  if (originalsOfProperty(suite, property.name).length > 0) return true
+  // Only a copy whose model is edited has its properties paired with the shipped ones.
   const original = copiedFrom !== undefined && isInCatalogue(copiedFrom) ? await shippedSuite(copiedFrom) : undefined
   return original?.properties.some(({ name }) => name === property.name) === true
 }

@@ -84,17 +84,7 @@ describe('with only the property of the bug selected', () => {
 })
 
 describe('with all properties', { tags: ['long'] }, () => {
-  // The checkers of consistency levels know the operations of a register by name, as the manual says.
-  const refused = CASES.find(({ family, kind }) => family.name === 'multi-leader' && kind === 'operation')!
-
-  test('a checker of histories refuses a renamed operation, and names it', async () => {
-    const { check, config } = await renamedCopy(refused, 'buggy')
-    const { code, report } = await check('--config', config)
-    expect(code).toBe(254)
-    expect(report).toContain('expected an operation of register (read, write), got "put"')
-  })
-
-  test.each(CASES.filter((each) => each !== refused))(
+  test.each(CASES)(
     '$family.name keeps its exit codes if $kind is renamed',
     async (each) => {
       for (const [design, code] of EXIT_CODES) {

@@ -74,6 +74,11 @@ export class Renames {
     return all.map(([name, former]) => `${former} to ${name}`)
   }
 
+  /** From the name of each renamed operation to the base's. */
+  get operationNames(): ReadonlyMap<string, string> {
+    return this.#operations.names
+  }
+
   roleInBase(role: string): string {
     return this.#roles.get(role) ?? role
   }
