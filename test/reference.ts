@@ -6,7 +6,6 @@
 
 import { is } from 'immutable'
 import type { AnyProtocol, Clock } from '../kernel/index.js'
-import { type Entry, optionsOf, type Request } from './reference-workload.js'
 import {
   type ReferenceEvent,
   type ReferenceNode,
@@ -14,6 +13,7 @@ import {
   written,
   writtenOnce,
 } from './reference-state.js'
+import { type Entry, optionsOf, type Request } from './reference-workload.js'
 
 type Handler = (...args: unknown[]) => Outcome
 type Effect = {

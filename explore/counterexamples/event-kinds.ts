@@ -2,9 +2,22 @@
  * Event kinds: events without message payloads. A kind is a message type on a link, a timer, a client operation or a
  * fault.
  */
-import { clientOf, clockEvent, eventOf, invokeEvent, jumpOf, kindOf, nodeOf, operandOf, type Run, type System, timeoutEvent, timerOf } from '../../kernel/index.js'
-import { optionOf } from '../../kernel/system/workload/index.js'
+import {
+  clientOf,
+  clockEvent,
+  eventOf,
+  invokeEvent,
+  jumpOf,
+  kindOf,
+  nodeOf,
+  operandOf,
+  type Run,
+  type System,
+  timeoutEvent,
+  timerOf,
+} from '../../kernel/index.js'
 import { KINDS } from '../../kernel/system/index.js'
+import { optionOf } from '../../kernel/system/workload/index.js'
 import type { EventFilterOf } from '../exhaustive/model/protocol-instance.js'
 
 /** `type from to message` for an event on a message; otherwise the event's id. */

@@ -2,8 +2,8 @@
 import { KernelBug } from '../base/errors.js'
 import { EVENT } from '../base/events/index.js'
 import { clientOf, kindOf, optionOf } from '../system/events.js'
-import { areNodesDown, isBlocked, type Listing, listedWorkloadOf } from '../system/workload/listings.js'
 import type { WorkloadEntry } from '../system/workload/entries.js'
+import { areNodesDown, isBlocked, type Listing, listedWorkloadOf } from '../system/workload/listings.js'
 import { type Run, replayExactly } from './run.js'
 
 /** `rest` gives the options of the entries that the run has not invoked. A run of a listed workload is returned as it is. */

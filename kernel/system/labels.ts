@@ -7,10 +7,10 @@ import { ADJACENT_CHOICE, COPY, isAdjacentCopy } from './duplicates.js'
 import { isEnabled } from './enabled.js'
 import { clientOf, eventOf, invokeEvent, jumpOf, kindOf, nodeOf, operandOf, timeoutEvent, timerOf } from './events.js'
 import type { State } from './layout.js'
-import { declaredOperationOf } from './workload/listings.js'
 import type { Split } from './partitions.js'
 import type { System } from './system.js'
 import type { WorkloadOperation } from './workload/entries.js'
+import { declaredOperationOf } from './workload/listings.js'
 
 /** Defined in pages, which embed no real code. */
 declare const FAULTLINE_PAGE: true | undefined

@@ -139,7 +139,10 @@ test.each(['finally all have ended', 'eventually all have ended'])(
 )
 
 test('a search resumes from a checkpoint with the same result', () => {
-  const [protocol, properties] = [protocolWith({ ...OPEN, faults: { crash: 1, restart: 1 } }), propertiesFor(2).slice(1, 2)]
+  const [protocol, properties] = [
+    protocolWith({ ...OPEN, faults: { crash: 1, restart: 1 } }),
+    propertiesFor(2).slice(1, 2),
+  ]
   const taken: Checkpoint[] = []
   const offer = (take: () => Checkpoint): void => {
     // The image aliases the memory of the running search.

@@ -3,9 +3,9 @@ import { isMessageEvent } from '../../kernel/base/events/index.js'
 import { describe, type Json, type Run, type ScheduledEvent, type System, systemKind } from '../../kernel/index.js'
 import { START, scheduleOfSteps } from '../../kernel/machine-adapter/internal.js'
 import { machineTraceOf } from '../machine/index.js'
-import { scheduleOfTrace } from './schedule.js'
 import type { Trace } from '../trace.js'
 import { traceKind } from '../trace-kind.js'
+import { scheduleOfTrace } from './schedule.js'
 import { messageOutlineOf, similarMessageEvents } from './similar-messages.js'
 
 export interface LabelledEvent {

@@ -1,7 +1,7 @@
 /** Shrinks the operations of a run in an open workload, towards the first options of each `anyOf`. */
 import { clientOf, describe, EVENT, invokeEvent, kindOf, nodeOf, Run } from '../../kernel/index.js'
-import { optionOf } from '../../kernel/system/workload/index.js'
 import { isEnabled } from '../../kernel/system/index.js'
+import { optionOf } from '../../kernel/system/workload/index.js'
 import { continueWith, labelsOf, type Matching } from '../follow/index.js'
 import { type FailsAt, shrinkRun, untilFailure } from './shrink.js'
 

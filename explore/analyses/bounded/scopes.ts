@@ -14,8 +14,8 @@ import {
   type SystemOptions,
 } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
-import { type Trace } from '../../../traces/index.js'
 import { scheduleOfTrace } from '../../../traces/follow/index.js'
+import type { Trace } from '../../../traces/index.js'
 import { shrunkTrace } from '../../counterexamples/counterexample.js'
 import { exhaustVerdictOf } from '../../exhaustive/explicit/conclude.js'
 import type { SearchReport } from '../../exhaustive/explicit/search-report.js'

@@ -1,6 +1,6 @@
 /** Finds the ways in which a scenario demands less of a design than another one. */
 import { BUDGETS } from '../../../kernel/base/events/index.js'
-import { type Cluster } from '../../../kernel/system/index.js'
+import type { Cluster } from '../../../kernel/system/index.js'
 import { workloadCountOf } from '../../../kernel/system/workload/index.js'
 
 /** Returns a phrase for each, such as `a lower budget of crash`. What only `own` has, such as an added role, does not count. */

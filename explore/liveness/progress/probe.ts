@@ -1,6 +1,6 @@
 /** Decides whether the fault-free continuation of a state can reach a goal. */
 import { catchModelError, ModelError, type State } from '../../../kernel/index.js'
-import { type Listing } from '../../../kernel/system/workload/index.js'
+import type { Listing } from '../../../kernel/system/workload/index.js'
 import type { Judge } from '../../judging/judge.js'
 import { ContinuationExplorer, type GoalReachability } from './explorer.js'
 import type { ProgressGoal } from './goal.js'

@@ -2,9 +2,20 @@
  * Rollouts that replay a variation of a saved state's path. A rare state is seldom reached by two paths, so without
  * variations it would keep the defects of the first: a wasted timeout or request, or an unsuitable node in a key role.
  */
-import { EVENT, eventOf, kindOf, nodeOf, operandOf, type Run, type State, type System, timeoutEvent, timerOf } from '../../../kernel/index.js'
-import { optionOf } from '../../../kernel/system/workload/index.js'
+import {
+  EVENT,
+  eventOf,
+  kindOf,
+  nodeOf,
+  operandOf,
+  type Run,
+  type State,
+  type System,
+  timeoutEvent,
+  timerOf,
+} from '../../../kernel/index.js'
 import { KINDS } from '../../../kernel/system/index.js'
+import { optionOf } from '../../../kernel/system/workload/index.js'
 import { findSimilarMessageEvent } from '../../../traces/follow/index.js'
 import type { Policy, RandomSource } from '../../walks/schedulers/scheduler.js'
 

@@ -4,9 +4,9 @@
  */
 import { getOrInsert, isRecord, listText } from '../../../kernel/base/index.js'
 import { type AnyProtocol, canonicalText, catchModelError, ModelError, toJson } from '../../../kernel/index.js'
-import { optionsIn } from '../../../kernel/system/workload/index.js'
 import { handledBy, namesOnlyIn } from '../../../kernel/protocol/changes/index.js'
 import { perConfig } from '../../../kernel/system/index.js'
+import { optionsIn } from '../../../kernel/system/workload/index.js'
 import { acceptsConfig } from './accepts-config.js'
 
 export interface DeclaredOperation {

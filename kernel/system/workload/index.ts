@@ -2,4 +2,11 @@
 export { guardOpenEntries, isOpenEntry, optionsIn } from '../../protocol/open-entries.js'
 export { optionOf } from '../events.js'
 export { listedOperationsOf, operationsOf, type WorkloadEntry, workloadCountOf } from './entries.js'
-export { hasBlockedOption, hasListedWork, isBlocked, isListedInvocation, type Listing, openEntriesLeft } from './listings.js'
+export {
+  hasBlockedOption,
+  hasListedWork,
+  isBlocked,
+  isListedInvocation,
+  type Listing,
+  openEntriesLeft,
+} from './listings.js'

@@ -2,7 +2,7 @@
 import { getOrInsert } from '../../../kernel/base/index.js'
 import type { System } from '../../../kernel/index.js'
 import type { WorkloadOperation } from '../../../kernel/internal.js'
-import { type Cluster } from '../../../kernel/system/index.js'
+import type { Cluster } from '../../../kernel/system/index.js'
 import { listedOperationsOf } from '../../../kernel/system/workload/index.js'
 
 type Requests = readonly (readonly WorkloadOperation[])[]
