@@ -112,7 +112,10 @@ class Comparison {
   compareAllLevels(): void {
     const { definition } = this
     const { history, initial } = this.subject
-    const { levels, anomalies } = checkHistory(transactionEvents(history), 'all', { definition, ...(initial && { initial }) })
+    const { levels, anomalies } = checkHistory(transactionEvents(history), 'all', {
+      definition,
+      ...(initial && { initial }),
+    })
     for (const { level, verdict, result } of levels) {
       if (!this.expected.has(level)) continue
       this.#compare(level, verdict)

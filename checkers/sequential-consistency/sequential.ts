@@ -76,7 +76,13 @@ function check<State>(
     limits.onViolation?.('sequential')
     const reason = `no order of the operations agrees with both each process's own order and the ${specification.name}`
     return explainViolation(reason, () => {
-      const evidence = evidenceOfViolation(narrowUnfinished ? unnarrowed : specification, history, problems, search.longest, shouldStop)
+      const evidence = evidenceOfViolation(
+        narrowUnfinished ? unnarrowed : specification,
+        history,
+        problems,
+        search.longest,
+        shouldStop,
+      )
       return { verdict: 'invalid', reason, evidence, algorithm: 'search' }
     })
   } catch (error) {

@@ -187,7 +187,10 @@ describe('events of which only some name a client', () => {
 describe("a report of etcd's tests", () => {
   const put = (value: string, call: number, output: object) => ({
     ClientId: 1,
-    Input: { Type: 'txn', Txn: { OperationsOnSuccess: [{ Type: 'put-operation', Put: { Key: 'a', Value: { Value: value } } }] } },
+    Input: {
+      Type: 'txn',
+      Txn: { OperationsOnSuccess: [{ Type: 'put-operation', Put: { Key: 'a', Value: { Value: value } } }] },
+    },
     Call: call,
     Output: output,
     Return: call + 1,

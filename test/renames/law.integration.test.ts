@@ -84,15 +84,12 @@ describe('with only the property of the bug selected', () => {
 })
 
 describe('with all properties', { tags: ['long'] }, () => {
-  test.each(CASES)(
-    '$family.name keeps its exit codes if $kind is renamed',
-    async (each) => {
-      for (const [design, code] of EXIT_CODES) {
-        const { check, config } = await renamedCopy(each, design)
-        await expectExit(code, check('--config', config))
-      }
-    },
-  )
+  test.each(CASES)('$family.name keeps its exit codes if $kind is renamed', async (each) => {
+    for (const [design, code] of EXIT_CODES) {
+      const { check, config } = await renamedCopy(each, design)
+      await expectExit(code, check('--config', config))
+    }
+  })
 })
 
 const OF_COMMIT = CASES.filter(({ family }) => family.name === 'two-phase-commit')

@@ -113,7 +113,9 @@ class TableReader {
         ...(model === undefined ? {} : { model }),
         ...(unmodelled === undefined || this.#ownColumns ? {} : { unmodelled }),
         ...(ambiguousOutcome === undefined ? {} : { ambiguousOutcome }),
-        ...(this.#operations.hasSplitClients || (this.#hasProcesses && this.#unnamedOperations > 0) ? { splitClients: true } : {}),
+        ...(this.#operations.hasSplitClients || (this.#hasProcesses && this.#unnamedOperations > 0)
+          ? { splitClients: true }
+          : {}),
       }
     })
   }

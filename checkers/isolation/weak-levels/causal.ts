@@ -25,7 +25,8 @@ export class Causal {
     if (suspects.length === 0) return
     const sources = flowSourcesOf(suspects, sequence)
     const visible = visibilityFor(context, suspects, sequence)
-    const isClocks = context.bySession && clocksCost(context, visible, suspects) < flowCost(context, visible, suspects, sources)
+    const isClocks =
+      context.bySession && clocksCost(context, visible, suspects) < flowCost(context, visible, suspects, sources)
     const algorithm = context.algorithm ?? (isClocks ? 'clocks' : 'flow')
     if (algorithm === 'clocks' && context.bySession) forceByClocks(context, visible, forced, sequence, suspects)
     else new VisibilityFlow(context, visible, forced, sequence, suspects, sources.lengthOf).follow(sources)

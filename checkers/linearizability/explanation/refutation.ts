@@ -87,7 +87,10 @@ interface CoreSource {
 }
 
 /** Adds the core as a property that is computed when it is first read. If shrinking fails, it has all operations. */
-export function withCore<E extends object>(evidence: E, { event, all, shrink }: CoreSource): E & { readonly core: Core } {
+export function withCore<E extends object>(
+  evidence: E,
+  { event, all, shrink }: CoreSource,
+): E & { readonly core: Core } {
   return withLazyProperty(evidence, 'core', () =>
     explainOrElse<Core>(
       'a smaller core',
