@@ -5,6 +5,7 @@
 import { getOrInsert } from '../../base/lookup.js'
 import { bindingOf, initialValueOf, isAssignee, isReference } from './bindings.js'
 import type { CallChain } from './call-chain.js'
+import { copiedBy, givenTo, omits, pairedBy } from './containers.js'
 import { isNativeCollection, MUTATION } from './lint.js'
 import {
   calleeNameOf,
@@ -24,6 +25,10 @@ interface ValuePart {
   readonly path: readonly (string | undefined)[]
   /** Set if it is reached through a local variable or member that is assigned again, and so may hold something else by then. */
   readonly isUncertain?: boolean
+  /** Set for a value that is made on the spot, in this frame. It is not shared itself, but its members may be. */
+  readonly madeIn?: Frame
+  /** Set for a pair of a key and a value of the collection `root`. */
+  readonly isEntry?: boolean
 }
 
 export interface OuterAccess extends ValuePart {
@@ -86,7 +91,9 @@ class AccessWalker {
 
   #visit(host: SyntaxNode, frame: Frame): void {
     const earlier = getOrInsert(this.called, host, () => [])
-    if (earlier.length >= VISITS_PER_FUNCTION || (frame.size === 0 && earlier.some(({ size }) => size === 0))) return
+    // Calls with values that are made on the spot are common, and must not use up the visits of the others.
+    const alike = earlier.filter((each) => hasNamedValue(each) === hasNamedValue(frame))
+    if (alike.length >= VISITS_PER_FUNCTION || (frame.size === 0 && alike.some(({ size }) => size === 0))) return
     earlier.push(frame)
     for (const node of nodesWithin(host.body as SyntaxNode)) if (isWholeChain(node)) this.#use(node, frame)
   }
@@ -110,7 +117,7 @@ class AccessWalker {
     const parts = isReplaced ? this.#placesOf(node, frame) : this.#partsOf(target, frame)
     // A method changes what is inside its object, where an assignment replaces it.
     const inside = isWrite && isCall ? [undefined] : []
-    for (const { root, path, isUncertain } of parts)
+    for (const { root, path, isUncertain } of parts.filter(isNamed))
       if (!(isWrite && isUncertain)) this.accesses.push({ root, path: [...path, ...inside], isWrite, node })
   }
 
@@ -154,12 +161,17 @@ class AccessWalker {
 
   #frameOf(host: SyntaxNode, call: SyntaxNode | undefined, frame: Frame, receiver?: SyntaxNode, depth = 0): Frame {
     const bind = (callee: SyntaxNode, site: SyntaxNode | undefined, outer: Frame): FrameEntry[] =>
-      callee.params!.map((parameter, i) => [parameter, this.#partsOf(site?.arguments?.[i], outer, depth + 1)])
+      callee.params!.map((parameter, i) => [
+        parameter,
+        this.#partsOf(site?.arguments && (site.arguments[i] ?? parameter.right), outer, depth + 1),
+      ])
     const self = this.#partsOf(receiver, frame, depth + 1)
     // The methods of an object that a function has made may use that function's parameters.
-    const captured = self.flatMap(({ root }) =>
-      root.callee === undefined ? [] : this.#functionsOf(root.callee).flatMap((maker) => bind(maker, root, NO_FRAME)),
-    )
+    const captured = self.flatMap(({ root, madeIn }) => {
+      if (madeIn !== undefined) return [...madeIn]
+      const makers = root.callee === undefined ? [] : this.#functionsOf(root.callee)
+      return makers.flatMap((maker) => bind(maker, root, NO_FRAME))
+    })
     const entries: FrameEntry[] = [...captured, ...bind(host, call, frame), ['this', self]]
     return new Map(entries.filter(([, parts]) => parts.length > 0))
   }
@@ -169,12 +181,8 @@ class AccessWalker {
     if (!node || depth > DEPTH_MAX) return []
     const partsOf = (other: unknown): readonly ValuePart[] => this.#partsOf(other as SyntaxNode, frame, depth + 1)
     const within = (owner: SyntaxNode | undefined, key: string | undefined): ValuePart[] =>
-      partsOf(owner).flatMap((part) => {
-        const given = part.path.length === 0 ? this.#givenTo(part.root, key) : []
-        const parts = given.flatMap((each) => this.#partsOf(each, NO_FRAME, depth + 1))
-        const isUncertain = parts.length > 0 && (part.isUncertain || isMemberReassigned(part.root, key))
-        return [memberOf(part, key), ...(isUncertain ? parts.map(uncertain) : parts)]
-      })
+      this.#membersOf(partsOf(owner), key, depth)
+    const made = [{ root: node, path: [], madeIn: frame }]
     switch (node.type) {
       case 'ThisExpression':
       case 'Super':
@@ -188,12 +196,14 @@ class AccessWalker {
         return (node.operator === '&&' ? [node.right] : [node.left, node.right]).flatMap(partsOf)
       case 'ConditionalExpression':
         return [node.consequent, node.alternate].flatMap(partsOf)
-      case 'ObjectPattern':
-        return frame.get(node) ?? partsOf(node.parent.init)
+      case 'ObjectExpression':
+      case 'ArrayExpression':
+      case 'NewExpression':
+        return made
       case 'CallExpression': {
         const { object } = node.callee!
         const callees = this.#functionsOf(node.callee!)
-        if (callees.length === 0) return ELEMENT_GETTER.test(calleeNameOf(node)) ? within(object, undefined) : []
+        if (callees.length === 0) return ELEMENT_GETTER.test(calleeNameOf(node)) ? within(object, undefined) : made
         return callees.flatMap((callee) => {
           const inner = this.#frameOf(callee, node, frame, object, depth + 1)
           return returnedBy(callee).flatMap((result) => this.#partsOf(result, inner, depth + 2))
@@ -202,39 +212,56 @@ class AccessWalker {
     }
     const binding = bindingOf(node)
     if (binding === undefined) return []
-    const { role, parent } = binding
-    const firstValue = (): readonly ValuePart[] => {
-      if (role === 'Property.value') {
-        const parts = within(parent.parent, keyName(parent))
-        return parts.length > 0 ? parts : this.#rootsOf(node)
-      }
-      const elements = within(collectionOf(binding), undefined)
-      if (role !== 'VariableDeclarator.id') return frame.get(binding) ?? [...elements, ...this.#rootsOf(node)]
-      const aliased = partsOf(parent.init)
-      // The definition of an alias is found without regard to assignments. Only another file needs it, to know the value.
-      return [...elements, ...aliased, ...(aliased.length > 0 && isInFunction(binding) ? [] : this.#rootsOf(node))]
-    }
-    const variable = role === 'VariableDeclarator.id' ? [{ root: binding, path: [] }] : []
-    return [...variable, ...(isReassigned(binding) ? firstValue().map(uncertain) : firstValue())]
+    const isVariable = binding.role === 'VariableDeclarator.id'
+    const given = this.#boundTo(binding, frame, depth)
+    const isAlias = collectionOf(binding) === undefined && (!isVariable || isInFunction(binding))
+    // The definition of an alias is found without regard to assignments. Only another file needs it, to know the value.
+    const first = isAlias && given.some(isNamed) ? given : [...given, ...this.#rootsOf(node)]
+    const variable = isVariable ? [{ root: binding, path: [] }] : []
+    return [...variable, ...(isReassigned(binding) ? first.map(uncertain) : first)]
   }
 
-  /** The expressions that a member was made from, in a literal or by a constructor that keeps its argument. */
-  #givenTo(root: SyntaxNode, key: string | undefined): SyntaxNode[] {
-    if (root.type === 'ArrayExpression') return root.childNodes
-    if (root.type === 'ObjectExpression')
-      return root.childNodes.flatMap((each) =>
-        key === undefined || keyName(each) === key ? each.childNodes.slice(-1) : [],
-      )
-    if (root.type !== 'NewExpression' || key === undefined) return []
-    const nodes = this.chain.definitionsOf(root.callee!).flatMap((each) => nodesWithin(each))
-    const { params = [] } = (nodes.find(({ kind }) => kind === 'constructor')?.value ?? {}) as Partial<SyntaxNode>
-    const isKept = (parameter: SyntaxNode): boolean =>
-      (parameter.parameter as SyntaxNode | undefined)?.name === key ||
-      nodes.some(
-        ({ left, right }) =>
-          left?.object?.type === 'ThisExpression' && keyName(left) === key && bindingOf(right) === parameter,
-      )
-    return params.flatMap((parameter, i) => (isKept(parameter) && root.arguments![i]) || [])
+  /** What a declared name, or a pattern of names, is given. */
+  #boundTo(pattern: SyntaxNode, frame: Frame, depth: number): readonly ValuePart[] {
+    const { role, parent } = pattern
+    const partsOf = (node: SyntaxNode | undefined): readonly ValuePart[] => this.#partsOf(node, frame, depth + 1)
+    const outer = (node: SyntaxNode): readonly ValuePart[] => this.#boundTo(node, frame, depth)
+    if (role === 'Property.value') return this.#membersOf(outer(parent.parent), keyName(parent), depth)
+    if (role === 'ArrayPattern.elements')
+      return this.#membersOf(outer(parent), String(parent.elements!.indexOf(pattern)), depth)
+    if (role === 'AssignmentPattern.left') {
+      // The frame already has the default of a parameter.
+      const owners = parent.role === 'Property.value' ? outer(parent.parent.parent) : []
+      const isOmitted = owners.some(({ root, path }) => path.length === 0 && omits(root, keyName(parent.parent)))
+      return isOmitted ? partsOf(parent.right) : outer(parent)
+    }
+    const collection = collectionOf(pattern)
+    if (collection === undefined) return frame.get(pattern) ?? partsOf(firstValueOf(pattern))
+    if (pattern.type === 'ArrayPattern' && !isFunction(parent) && this.chain.definitionsOf(collection).some(isNewMap))
+      return [{ root: collection, path: [], madeIn: frame, isEntry: true }]
+    return this.#membersOf(partsOf(collection), undefined, depth)
+  }
+
+  /** The members of the owners, and the values that they were made from. */
+  #membersOf(owners: readonly ValuePart[], key: string | undefined, depth: number): ValuePart[] {
+    return owners.flatMap((owner) => {
+      const origins = this.#originsOf(owner, key, depth + 1)
+      const isUncertain = origins.length > 0 && (owner.isUncertain || isMemberReassigned(owner.root, key))
+      return [...(isNamed(owner) ? [memberOf(owner, key)] : []), ...(isUncertain ? origins.map(uncertain) : origins)]
+    })
+  }
+
+  #originsOf(owner: ValuePart, key: string | undefined, depth: number): readonly ValuePart[] {
+    const { root, path, madeIn = NO_FRAME } = owner
+    const partsOf = (node: SyntaxNode): readonly ValuePart[] => this.#partsOf(node, madeIn, depth)
+    if (owner.isEntry) return key === '0' ? [] : this.#membersOf(partsOf(root), undefined, depth)
+    if (path.length > 0) return []
+    const isOwnCall = root.type === 'CallExpression' && this.#functionsOf(root.callee!).length > 0
+    if (isOwnCall) return []
+    const paired = pairedBy(root)
+    if (paired !== undefined) return [{ root: paired, path: [], madeIn, isEntry: true }]
+    const copied = copiedBy(root, key).flatMap((copy) => this.#membersOf(partsOf(copy.source), copy.key, depth))
+    return [...givenTo(this.chain, root, key).flatMap(partsOf), ...copied]
   }
 
   #rootsOf(node: SyntaxNode): ValuePart[] {
@@ -246,6 +273,12 @@ const memberOf = (owner: ValuePart, key: string | undefined): ValuePart => ({
   ...owner,
   path: [...owner.path, key].slice(0, PATH_MAX),
 })
+
+const isNamed = ({ madeIn }: ValuePart): boolean => madeIn === undefined
+
+const hasNamedValue = (frame: Frame): boolean => [...frame.values()].some((parts) => parts.some(isNamed))
+
+const isNewMap = ({ type, callee }: SyntaxNode): boolean => type === 'NewExpression' && callee!.name === 'Map'
 
 const uncertain = (part: ValuePart): ValuePart => ({ ...part, isUncertain: true })
 
@@ -272,16 +305,21 @@ function variableOf(use: SyntaxNode): ValuePart[] {
   return [binding, first].flatMap((root) => (root === undefined ? [] : { root, path: [] }))
 }
 
-/** The collection whose elements a variable takes in turn, in a `for…of` loop or as the parameter of a callback. */
-function collectionOf(binding: SyntaxNode): SyntaxNode | undefined {
-  const { parent: host } = binding
-  const isCallback = host.params?.[0] === binding && isIteration(host.parent)
-  const looped = isCallback
-    ? host.parent.callee!.object
-    : host.parent.role === 'ForOfStatement.left'
-      ? host.parent.parent.right
-      : undefined
-  return calleeNameOf(looped) === 'values' ? (looped!.arguments![0] ?? looped!.callee!.object) : looped
+const isReducer = ({ role, parent }: SyntaxNode): boolean =>
+  role === 'CallExpression.arguments' && /^reduce(Right)?$/.test(calleeNameOf(parent))
+
+/** The collection whose elements a pattern takes in turn, in a `for…of` loop or as the parameter of a callback. */
+function collectionOf(pattern: SyntaxNode): SyntaxNode | undefined {
+  const { parent: host } = pattern
+  if (host.parent.role === 'ForOfStatement.left') return host.parent.parent.right
+  const element = isReducer(host) ? host.params?.[1] : isIteration(host.parent) && host.params?.[0]
+  return element === pattern ? host.parent.callee!.object : undefined
+}
+
+/** The initial value of a variable, or of the accumulator of a `reduce`. */
+function firstValueOf(pattern: SyntaxNode): SyntaxNode | undefined {
+  const { parent: host } = pattern
+  return host.params?.[0] === pattern && isReducer(host) ? host.parent.arguments![1] : initialValueOf(pattern)
 }
 
 /** A name with all the members that are read of it, such as `table.rows.push`. */

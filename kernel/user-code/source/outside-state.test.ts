@@ -140,6 +140,38 @@ test.for([
   expect(writeOf(SHARED, step, 'return [STATUS.ok, OK.code, OK.tags, NONE.length].includes(id)')).toBeUndefined()
 })
 
+const STORE = `const DB = { rows: [], a: { n: 0 } }; const ALL = [DB.a]; const BY_ID = new Map([[1, { n: 0 }]])
+class Repo { constructor(db = DB) { this.db = db } save(id) { this.db.rows.push(id) } }
+const open = (db) => ({ save(id) { db.rows.push(id) } })
+const save = (id, db = DB) => { db.rows.push(id) }; const put = ({ db = DB }) => { db.rows.push(1) }`
+const writeToStore = (step: string) =>
+  writeOf(STORE.replaceAll('\n', '; '), step, 'return DB.rows.length + DB.a.n + BY_ID.get(1).n < 3')
+
+test.for([
+  ['new Repo(DB).save(id)', 'new Repo({ rows: [] }).save(id)'],
+  ['new Repo().save(id)', 'new Repo(structuredClone(DB)).save(id)'],
+  ['open(DB).save(id)', 'open({ ...DB, rows: [] }).save(id)'],
+  ['save(id)', 'save(id, { rows: [...DB.rows] })'],
+  [`${'save(id, { rows: [] }); '.repeat(9)}save(id, DB)`, 'save(id, structuredClone(DB))'],
+  ['put({ db: DB })', 'put({ db: { rows: [] }, other: DB })'],
+  ['put({})', 'put({ db: structuredClone(DB) })'],
+  ['const pass = (db) => put({ db }); pass(DB)', 'const pass = (db) => put({ db }); pass({ rows: [] })'],
+  ['const o = { ...DB }; o.rows.push(id)', 'const o = { ...DB }; o.rows = []; o.rows.push(id)'],
+  ['const o = { rows: [], ...DB }; o.rows.push(id)', 'const o = { ...DB, rows: [] }; o.rows.push(id)'],
+  ['[...ALL].forEach((r) => { r.n++ })', '[...ALL].map((r) => ({ ...r })).forEach((r) => { r.n++ })'],
+  ['for (const r of ALL.filter(Boolean)) r.n++', 'const some = ALL.filter(Boolean); some.pop(); some[0] = id'],
+  ['const all = ALL.slice(); all[0].n++', 'const all = ALL.slice(); all[0] = { ...all[0] }; all[0].n++'],
+  ['for (const [, r] of Object.entries(DB)) r.n = 1', 'for (const pair of Object.entries(DB)) pair[1] = 1'],
+  ['Object.entries(DB).forEach(([, r]) => { r.n++ })', 'Object.entries(DB).map(([, r]) => ({ ...r }))[0].n++'],
+  ['for (const [, r] of BY_ID) r.n++', 'for (let [, { n }] of BY_ID) n++'],
+  ['const [r] = [DB.a, {}]; r.n = 1', 'const [, r] = [DB.a, {}]; r.n = 1'],
+  ['[id].reduce((sum) => { sum.n++; return sum }, DB.a)', '[id].reduce((sum) => { sum.n++; return sum }, { ...DB.a })'],
+  ['ALL.reduce((sum, r) => sum + r.n++, 0)', 'ALL.reduce((sum, r) => { sum.n += r.n; return sum }, { n: 0 })'],
+])('finds the write in %s, and none in %s', ([shared, local]) => {
+  expect(writeToStore(shared!)).toBeDefined()
+  expect(writeToStore(local!)?.code).toBeUndefined()
+})
+
 const MEMO = 'const memo = new Map(); const slow = (n) => n * n'
 
 test.for<Parameters<typeof declare>>([
