@@ -63,14 +63,17 @@ interface DeclaredWork {
   readonly seed: number
 }
 
-/** Judges the passes again. Returns `undefined` if there is nothing to search, or the job was stopped. Throws the error of a handler that fails. */
+/**
+ * Judges the passes again, also the vacuous ones, which a later step may test. Returns `undefined` if there is
+ * nothing to search, or the job was stopped. Throws the error of a handler that fails.
+ */
 export async function runPastDeadlines(
   pool: WorkerPool,
   { target, faults, verdicts, search: { states, deadlines }, limits, seed }: DeclaredWork,
   stop: Stop,
 ): Promise<PastDeadlines | undefined> {
   const hasPassed = ({ name }: AnyProperty): boolean =>
-    verdicts.some((each) => each.name === name && each.verdict === 'valid')
+    verdicts.some((each) => each.name === name && (each.verdict === 'valid' || each.cause === 'vacuous'))
   const properties: AnyProperty[] = []
   for (const each of target.properties.filter(hasPassed))
     if (await isJudgedPastHorizon(target, each)) properties.push(each)

@@ -1,4 +1,4 @@
-/** Follows a complete search with those past its deadlines, and adds their violations to its outcome. */
+/** Follows a complete search with those past its deadlines, and adds their violations and proofs to its outcome. */
 import type { ExhaustVerdict } from '../../explore/exhaustive/index.js'
 import { breaksContract } from '../check/bail.js'
 import { summariseTarget } from '../check/target-outcome.js'
@@ -27,8 +27,11 @@ export async function withLaterHorizons(
   if (found === undefined || found.searches.length === 0) return outcome
   const properties = verdicts.map((verdict): ExhaustVerdict => {
     const late = found.violations.find(({ trace }) => trace.property.name === verdict.name)
-    if (late === undefined) return verdict
-    const { probedStates: _probed, inherited: _inherited, ...subject } = verdict
+    const { probedStates: _probed, inherited: _inherited, cause, reason: _reason, ...subject } = verdict
+    if (late === undefined) {
+      const isProvedLater = cause === 'vacuous' && found.searches.some(({ proved }) => proved.includes(verdict.name))
+      return isProvedLater ? { ...subject, verdict: 'valid' } : verdict
+    }
     return settleExpectation(target, {
       ...subject,
       verdict: 'invalid',

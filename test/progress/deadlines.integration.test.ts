@@ -77,14 +77,20 @@ describe('a lease that is freed', () => {
     expect(await outcomesOf(lease('timer', { settings }))).toEqual(['valid'])
   })
 
-  test('is not judged if every deadline lies beyond the horizon', async () => {
-    const subject = lease('timer', { ticks: 200 })
+  test('is judged past the horizon if every deadline lies there', async () => {
+    // Random runs alone do not go past the horizon.
+    expect(await outcomesOf(lease('timer', { ticks: 4 }))).toEqual(['vacuous', 'valid'])
+    expect(await outcomesOf(lease('timer', { ticks: 4, frees: false }))).toEqual(['invalid'])
+  })
+
+  test('is not judged if every deadline is too far away to be searched', async () => {
+    const subject = lease('timer', { ticks: 600 })
     expect(await outcomesOf(subject)).toEqual(['vacuous'])
     expect((await exhaust(subject, { workers: 1 })).properties[0]!.reason).toContain('raise the horizon')
   })
 
   test('does not prolong a quick check if no run could judge it', async () => {
-    const { targets } = await check(lease('timer', { ticks: 4 }), { quick: true, depth: 20 })
+    const { targets } = await check(lease('timer', { ticks: 600 }), { quick: true, depth: 20 })
     expect(targets[0]).toMatchObject({ runs: 100, properties: [{ verdict: 'unknown', cause: 'vacuous' }] })
   })
 })

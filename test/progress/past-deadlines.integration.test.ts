@@ -107,6 +107,60 @@ describe('a bug beyond the horizon', () => {
   })
 })
 
+describe('a property that is vacuous within the horizon', () => {
+  const Node = Record({ isActive: false, last: -1 })
+
+  /** The queue acts until tick 6. Until the worker takes over, the property reads only the worker. */
+  function handover(takeover: number, options = {}) {
+    const start = () => next(Node(), setTimer('lease'))
+    const queue = role({
+      init: start,
+      timeout: { lease: (state, { now }) => (now < 6 ? next(state.set('last', now), setTimer('lease')) : next(state)) },
+    })
+    const worker = role({
+      init: start,
+      timeout: {
+        lease: (state, { now }) =>
+          now < takeover ? next(state, setTimer('lease')) : next(state.merge({ isActive: true, last: now })),
+      },
+    })
+    const model = protocol({
+      name: 'handover',
+      roles: { queue, worker },
+      cluster: () => ({ queue: 1, worker: 1 }),
+      configs: { only: {} },
+      workload: () => [],
+      clock: { horizon: 2 },
+      bounds: { timeout: 3 },
+    })
+    const isApart = ({ nodes }: ViewOf<typeof model>): boolean =>
+      !nodes.worker[0]!.isActive || nodes.queue[0]!.last < nodes.worker[0]!.last
+    return suite(model, [always<ViewOf<typeof model>>('apart', isApart, options)])
+  }
+
+  describe.each([
+    ['check', async (subject: never) => (await check(subject, { workers: 1, runs: 20 })).targets[0]!],
+    ['exhaust', (subject: never) => exhaust(subject, { workers: 1 })],
+  ] as const)('in %s', (_, run) => {
+    test('is proved, or violated, past the deadline', async () => {
+      expect(await run(handover(6) as never)).toMatchObject({ verdict: 'valid', proved: true })
+      expect(await run(handover(4) as never)).toMatchObject({ verdict: 'invalid' })
+      const options = { refuted: { only: 'too early' } }
+      expect(await run(handover(4, options) as never)).toMatchObject({ verdict: 'invalid', asExpected: true })
+    })
+
+    test('stays unknown if no later state tests it', async () => {
+      const { properties } = await run(handover(Infinity) as never)
+      expect(properties[0]).toMatchObject({ verdict: 'unknown', cause: 'vacuous' })
+    })
+  })
+
+  test('has a warning that names each role which shares the Record class', async () => {
+    const { warnings } = await check(handover(Infinity), { workers: 1, runs: 20 })
+    expect(warnings[0]!.message).toContain('reads queue.isActive or worker.isActive, which never changed')
+  })
+})
+
 describe('an expectation concerns only its own configuration', () => {
   const settings = { configs: { repaired: { isNaive: false }, naive: { isNaive: true } } }
   const REPAIRED = { config: 'repaired', runs: 20, database: false }

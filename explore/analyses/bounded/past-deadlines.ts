@@ -31,6 +31,8 @@ export interface LaterSearch {
   readonly isComplete: boolean
   /** The properties that hold, non-vacuously, in all states. Empty unless the search is complete. */
   readonly proved: readonly string[]
+  /** The properties that hold, non-vacuously, in the states that it searched. Random runs add none. */
+  readonly passed: readonly string[]
   /** Those beyond its own horizon. */
   readonly deadlines: readonly number[]
   readonly unfiredTimers: readonly string[]
@@ -136,7 +138,8 @@ class LaterSearcher {
     const open = properties.filter(({ name }) => !violated.includes(name))
     if (searched.isComplete || open.length === 0 || this.endsSearch(violated)) return searched
     const sampled = this.sample(horizon, open)
-    return { ...sampled, states: searched.states, violations: [...searched.violations, ...sampled.violations] }
+    const { states, passed } = searched
+    return { ...sampled, states, passed, violations: [...searched.violations, ...sampled.violations] }
   }
 
   /** A breadth-first search that hits its limit is shallow, and may not even get to the deadline. */
@@ -162,7 +165,8 @@ class LaterSearcher {
       const threw = judge.thrownAt(run, run.length, property)
       return { trace: shrunkTrace(run, property, judge, { origin, modelFile, shouldStop }), threw }
     })
-    return { horizon, states: 0, isComplete: false, proved: [], deadlines, unfiredTimers: [], facts, violations }
+    const unsearched = { states: 0, isComplete: false, proved: [], passed: [], unfiredTimers: [] }
+    return { ...unsearched, horizon, deadlines, facts, violations }
   }
 
   /** A declaration that messages are obsolete need not hold beyond the horizon. */
@@ -196,6 +200,7 @@ class LaterSearcher {
         proved: verdicts.flatMap((each) =>
           isTrusted && each.verdict === 'valid' && !each.probedStates ? each.name : [],
         ),
+        passed: verdicts.flatMap((each) => (each.verdict === 'valid' ? each.name : [])),
         deadlines: report.deadlines ?? [],
         unfiredTimers: report.activity?.unfiredTimers ?? [],
         ...(isComplete && { handlersNever: report.never.handlersNever }),

@@ -5,6 +5,7 @@
 
 import { isImmutable, isRecord } from 'immutable'
 import { isCrashStop, OBSERVED_TYPES, STOPPING_FAULTS } from '../../../kernel/base/events/index.js'
+import { getOrInsert } from '../../../kernel/base/index.js'
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import {
   type CollectionKind,
@@ -53,6 +54,8 @@ class Diagnoser {
   readonly #texts: MisspeltTextDetector
   /** Field name prefixes, such as `server.`, keyed like `FieldReads`. */
   readonly #prefixes = new Map<object, string>()
+  /** All the prefixes of each Record class. Reads are recorded by class, so they cannot tell these apart. */
+  readonly #places = new Map<object, Set<string>>()
   readonly #changed = new Map<object, Set<string>>()
   readonly #watches = new ConstantWatchDetector(this.#found)
   #scannedLocals = 0
@@ -138,7 +141,9 @@ class Diagnoser {
 
   /** Names a state's Record class, and the classes nested directly in it. */
   #nameClasses(state: unknown, prefix: string): void {
-    if (!isRecord(state) || this.#prefixes.has(recordKeys(state))) return
+    if (!isRecord(state)) return
+    getOrInsert(this.#places, recordKeys(state), () => new Set<string>()).add(prefix)
+    if (this.#prefixes.has(recordKeys(state))) return
     this.#prefixes.set(recordKeys(state), prefix)
     this.#changed.set(recordKeys(state), new Set())
     for (const field of recordKeys(state))
@@ -168,7 +173,8 @@ class Diagnoser {
         // The tag of a nested Record tells it from other values, and is constant by design.
         if (/\..+\.(type|kind)$/.test(name)) continue
         if (this.#watches.checkRead(name, property.name, this.#location!)) continue
-        const message = `property '${property.name}' reads ${name}, which never changed; if it should change, look for a lost update`
+        const read = [...(this.#places.get(owner) ?? [''])].map((prefix) => prefix + field).join(' or ')
+        const message = `property '${property.name}' reads ${read}, which never changed; if it should change, look for a lost update`
         this.#found.warn(
           { ...makeWarning('constant-field', message, location), field: name },
           `changed ${name}`,

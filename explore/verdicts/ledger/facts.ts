@@ -84,6 +84,14 @@ export interface SearchedFact {
   readonly view?: string | undefined
 }
 
+/** A search past the clock's horizon, some of whose states could have violated the property. */
+export interface LaterFact {
+  readonly type: 'later'
+  readonly property: string
+  /** Whether the property holds in every state up to the later horizon. */
+  readonly isProved: boolean
+}
+
 /** The work as a whole left out something that a pass depends on, such as every successful operation. */
 export interface UnexercisedFact {
   readonly type: 'unexercised'
@@ -138,6 +146,7 @@ export type LedgerFact =
   | UndecidedFact
   | SampledFact
   | SearchedFact
+  | LaterFact
   | UnexercisedFact
   | ComparisonFact
   | ScriptFact

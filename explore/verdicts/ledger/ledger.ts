@@ -43,8 +43,9 @@ export class Ledger {
 
   /** Whether a search visited every reachable state, and found that the property holds in them, not vacuously. */
   holdsEverywhere(property: string): boolean {
-    const { witness, searched } = this.about(property)
+    const { witness, searched, later } = this.about(property)
     if (witness !== undefined || searched?.end !== 'complete') return false
+    if (searched.gap?.cause === 'vacuous') return later?.isProved === true
     return searched.gap === undefined && !searched.isPartlyProbed && searched.upTo === undefined
   }
 

@@ -41,6 +41,8 @@ function rankOf(fact: LedgerFact): number[] {
       return [-fact.runs, Number(fact.gap === undefined)]
     case 'searched':
       return [Number(fact.end !== 'complete'), -fact.limit, Number(fact.gap === undefined)]
+    case 'later':
+      return [Number(!fact.isProved)]
     case 'comparison':
       return [COMPARISON_ORDER.indexOf(fact.status), -fact.runs]
     case 'script':

@@ -46,7 +46,9 @@ export function deriveVerdict(
   const isLeftToRuns = isLiveness(property) && searched?.gap?.cause === 'limit' && searched.end !== 'complete'
   if (doubt === undefined && isLeftToRuns && sampled !== undefined && sampled.gap === undefined)
     return { ...view, verdict: 'valid', upTo: `${count(sampled.runs, 'random run')}, each continued fairly` }
-  const gap = doubt ?? gapOf(property, facts, basis)
+  const own = gapOf(property, facts, basis)
+  const isTestedLater = own?.cause === 'vacuous' && facts.later !== undefined
+  const gap = doubt ?? (isTestedLater ? undefined : own)
   if (gap !== undefined) return unknown(gap)
   return { ...view, verdict: 'valid', ...(searched?.upTo !== undefined && { upTo: searched.upTo }) }
 }

@@ -1,4 +1,4 @@
-/** Searches past the deadlines that lie beyond the clock's horizon. It adds violations to the ledger, but never a pass. */
+/** Searches past the deadlines beyond the clock's horizon. A pass there matters only if it was vacuous before. */
 import { runPastDeadlines } from '../../deadlines/index.js'
 import { breaksContract } from '../bail.js'
 import type { CheckPhase } from '../check-state.js'
@@ -16,6 +16,8 @@ export const searchLaterHorizons: CheckPhase = {
     const found = await runPastDeadlines(inputs.pool, declared, inputs.stop)
     if (found === undefined || found.searches.length === 0) return
     work.laterSearches = found.searches
+    for (const { passed, proved } of found.searches)
+      for (const property of passed) ledger.add({ type: 'later', property, isProved: proved.includes(property) })
     for (const { trace, threw } of found.violations) {
       const origin = { searchedSteps: trace.steps.length, ...(threw && { reason: threw }) }
       ledger.add({
