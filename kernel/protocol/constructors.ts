@@ -19,7 +19,7 @@ import {
   type VocabularyShape,
 } from '../vocabulary/vocabulary.js'
 import { noteAddedTimers } from './changes/index.js'
-import type { AnyProtocol, ErasedProtocol, Protocol, ProtocolDefinition } from './protocol.js'
+import type { AnyOf, AnyProtocol, ErasedProtocol, Protocol, ProtocolDefinition, Request } from './protocol.js'
 import { checkProtocol, ROLE_OPTIONS, warnOfReplacedDurable } from './protocol-options.js'
 import { markExtended, registerRoles, registerVariant } from './provenance.js'
 import { checkAdditions, patchProtocol, withAdditions } from './variant.js'
@@ -56,7 +56,7 @@ export interface Words<V extends VocabularyShape> extends EffectWords<V>, ReuseW
    * @throws ModelError if the name is not lower-case words joined by hyphens, or there is no configuration
    */
   protocol: <R extends Roles<V>, O = Record<never, never>>(
-    definition: ProtocolDefinition<V, R, O, GivenFields<ConfigOf<V>>>,
+    definition: ProtocolDefinition<V, R, O, GivenFields<ConfigOf<V>>, Request<V> | AnyOf<Request<V>>>,
   ) => Protocol<V, R, O>
   /**
    * The protocol with some entries replaced: rules, and the handlers, `init`, `durable`, `buffered`, `recover` or `obsolete` of

@@ -112,7 +112,7 @@ export interface AnyOf<Operation> {
   readonly anyOf: readonly (Operation | AnyOf<Operation>)[]
   readonly at?: NodeId | readonly NodeId[]
 }
-export type Workload<V extends VocabularyShape> = readonly (readonly (Request<V> | AnyOf<Request<V>>)[])[]
+export type Workload<Entry> = readonly (readonly Entry[])[]
 
 /** One event at one node, as an observer sees it. Observers see all nodes, so they can track global facts. */
 export type Observation<V extends VocabularyShape, R> = {
@@ -167,7 +167,14 @@ export interface Simpler<Config> {
   readonly catalogueOnly?: true
 }
 
-export interface ProtocolDefinition<V extends VocabularyShape, R extends Roles<V>, O, Described = Fields<ConfigOf<V>>> {
+export interface ProtocolDefinition<
+  V extends VocabularyShape,
+  R extends Roles<V>,
+  O,
+  Described = Fields<ConfigOf<V>>,
+  // Only `protocol` widens this to `AnyOf`, so that programs which read the operations of a finished protocol keep compiling.
+  Entry = Request<V>,
+> {
   readonly name: string
   /** Paper and section, or system and version, that the model follows. */
   readonly source?: string
@@ -194,7 +201,7 @@ export interface ProtocolDefinition<V extends VocabularyShape, R extends Roles<V
    * One ordered list of operations per client. A client invokes its next operation after the previous one has ended.
    * An entry `{ anyOf: [...] }` lets it invoke any one of those operations.
    */
-  readonly workload: (config: ConfigOf<V>) => Workload<V>
+  readonly workload: (config: ConfigOf<V>) => Workload<Entry>
   /** How often each fault may occur in one run: `{ crash: 1, restart: 1, loss: 2 }`. Default: no faults. */
   readonly faults?: Faults | ((config: ConfigOf<V>) => Faults)
   /**

@@ -147,6 +147,8 @@ export class Declarations {
     }
     /** The labels that each alternative requires. */
     const requirements: string[][] = []
+    /** The same for objects that are intersected with a type parameter. The snapshots take no requirement from these. */
+    const genericRequirements: string[][] = []
     for (const alternative of types.flatMap(alternatives)) {
       const members: string[] = []
       for (const type of alternative.isIntersection() ? alternative.types.flatMap(alternatives) : [alternative]) {
@@ -176,12 +178,15 @@ export class Declarations {
           }
         }
       }
-      if ((alternative.types ?? [alternative]).every(({ flags }: Api) => flags & TypeFlags.Object))
-        requirements.push(members)
+      const parts: Api[] = alternative.types ?? [alternative]
+      if (parts.every(({ flags }) => flags & TypeFlags.Object)) requirements.push(members)
+      else if (parts.length > 1 && parts.every(({ flags }) => flags & (TypeFlags.Object | TypeFlags.Instantiable)))
+        genericRequirements.push(members)
     }
+    const all = [...requirements, ...genericRequirements]
     return {
       edges,
-      required: (requirements[0] ?? []).filter((label) => requirements.every((each) => each.includes(label))),
+      required: (requirements[0] ?? []).filter((label) => all.every((each) => each.includes(label))),
     }
   }
 
