@@ -49,11 +49,10 @@ const orders = protocol({
   faults: { duplication: 1 },
 })
 type View = ViewOf<typeof orders>
-const original = suite(orders, [
-  always<View>('charged once', ({ nodes }) => nodes.bank[0]!.charged <= 1, {
-    refuted: ({ deduplicates }) => (deduplicates ? undefined : 'a duplicate is charged again'),
-  }),
-])
+const chargedOnce = always<View>('charged once', ({ nodes }) => nodes.bank[0]!.charged <= 1, {
+  refuted: ({ deduplicates }) => (deduplicates ? undefined : 'a duplicate is charged again'),
+})
+const original = suite(orders, [chargedOnce])
 const reusing = (changed: typeof orders): Suite => suite(changed, original.properties as never)
 const charging = (name: string, total: (charged: number) => number, base = orders) =>
   variant(base, name, { bank: { receive: { charge: (state) => next(state.update('charged', total)) } } })
@@ -82,6 +81,8 @@ test.each<[string, Suite, string, boolean | null]>([
   ['a handler that removes the anomaly', reusing(charging('fixed', () => 1)), 'not-violated', true],
   ['a bug in a variant of a variant', reusing(charging('both', (n) => n + 2, otherAudit)), 'lapsed', false],
   ['a bug in a suite of a suite', suite(doubled, reusing(otherAudit).properties as never), 'lapsed', false],
+  ['a bug, with the property as it was declared', suite(doubled, [chargedOnce]), 'lapsed', false],
+  ['a harmless handler, with the property as it was declared', suite(rewritten, [chargedOnce]), 'applies', true],
   ['a bug in a spread suite', { ...original, protocol: doubled as never }, 'lapsed', false],
   [
     'a whole role with a bug',

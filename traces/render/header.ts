@@ -196,8 +196,7 @@ export function startPhrases(
 }
 
 /** Lists the fault budgets and their use: `budget used: crash 1 of 1 · loss 0 of 2`. */
-export function budgetPhrases(trace: Trace): Phrase[] {
-  const { budgets, steps, machine } = trace
+export function budgetPhrases({ budgets, steps, machine, ...trace }: Trace): Phrase[] {
   // A machine has no budgets: its faults are ordinary actions.
   if (machine) return []
   const used = new Map<string, number>()

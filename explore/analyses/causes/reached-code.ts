@@ -96,7 +96,11 @@ export class ReachedCode implements CodeRecorder {
     const { roles, rules = {} } = this.protocol.definition
     // The original context would lead to the original rules, and would record a read of the clock.
     const contexts = nodes.map(({ context }) =>
-      Object.defineProperty({ ...context, rules }, 'now', { get: () => this.#now }),
+      Object.create(Object.prototype, {
+        ...Object.getOwnPropertyDescriptors(context),
+        rules: { value: rules, enumerable: true },
+        now: { get: () => this.#now, enumerable: true },
+      }),
     )
     this.#now = 0
     const inits = nodes.map(({ role }, i) => {

@@ -5,7 +5,7 @@
 import { getOrInsert } from '../../../kernel/base/index.js'
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import type { AnyProtocol, ErasedRole } from '../../../kernel/index.js'
-import { noteAddedTimers } from '../../../kernel/internal.js'
+import { baseOf, noteAddedTimers } from '../../../kernel/internal.js'
 import type { AnyProperty } from '../property-types.js'
 import type { Suite } from '../suite-types.js'
 import { pairWithShipped, type ShippedOrigin } from './shipped-properties.js'
@@ -29,8 +29,33 @@ function withOrigin(property: AnyProperty, protocol: AnyProtocol, original = pro
   return Object.assign(bound, { [ORIGIN]: { protocol, property: original, bound } })
 }
 
-/** Binds a property to the suite of `protocol`. `withNames` resolves its conditions to that protocol's configurations. */
+/** By a property as it was declared: its bound forms, by the definition of each protocol whose suite lists it. */
+const bindings = new WeakMap<AnyProperty, WeakMap<object, AnyProperty>>()
+
+/**
+ * Binds a property to the suite of `protocol`. `withNames` resolves its conditions to that protocol's configurations.
+ * A variant that lists the same declaration as its base's suite inherits it, as if it had taken it from that suite.
+ */
 export function bindProperty(
+  property: AnyProperty,
+  protocol: AnyProtocol,
+  withNames: (property: AnyProperty) => AnyProperty,
+): AnyProperty {
+  if (originOf(property) !== undefined) return bindWithOrigin(property, protocol, withNames)
+  const known = getOrInsert(bindings, property, () => new WeakMap<object, AnyProperty>())
+  const ofBase = variedProtocols(protocol).find(({ definition }) => known.has(definition))
+  const bound = bindWithOrigin(ofBase === undefined ? property : known.get(ofBase.definition)!, protocol, withNames)
+  known.set(protocol.definition, bound)
+  return bound
+}
+
+/** The base of a variant, the base of that if it is a variant too, and so on. */
+function variedProtocols(protocol: AnyProtocol): AnyProtocol[] {
+  const base = protocol.variant === null ? undefined : baseOf(protocol)
+  return base === undefined ? [] : [base, ...variedProtocols(base)]
+}
+
+function bindWithOrigin(
   property: AnyProperty,
   protocol: AnyProtocol,
   withNames: (property: AnyProperty) => AnyProperty,
