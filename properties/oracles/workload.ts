@@ -7,11 +7,11 @@ interface Operation {
 }
 export type ClientOperations = readonly (readonly Operation[])[]
 
-const LETTERS: Readonly<Record<string, string>> = { read: 'r', delete: 'd' }
+/** If you rename one of these operations in a copy, rename it here too, or the properties about reads are skipped. */
+const letterOf = ({ f }: Operation): string => (f === 'read' ? 'r' : f === 'delete' ? 'd' : 'w')
 const keysOf = (clients: ClientOperations) => [...new Set(clients.flat().map(({ key }) => key))]
 /** Encodes a client's operations in order: `r` for a read, `d` for a deletion, `w` for anything else. */
-const lettersOf = (operations: ClientOperations[number]): string =>
-  operations.map(({ f }) => LETTERS[f] ?? 'w').join('')
+const lettersOf = (operations: ClientOperations[number]): string => operations.map(letterOf).join('')
 const onKey = (clients: ClientOperations, key: string | null | undefined): string[] =>
   clients.map((operations) => lettersOf(operations.filter((operation) => operation.key === key)))
 
