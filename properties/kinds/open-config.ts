@@ -14,26 +14,18 @@ export function configForConditions(protocol: AnyProtocol, config: object): obje
   return getOrInsert(known, config, () => guardReplacedOperations(protocol, guardOpenEntries(config)))
 }
 
-const isOperationLists = (value: unknown): boolean =>
+const isListedWorkload = (value: unknown): boolean =>
   Array.isArray(value) &&
   value.every(Array.isArray) &&
+  !value.flat().some(isOpenEntry) &&
   value.flat().some((item) => Object.keys(item ?? {}).includes('f'))
 
+/** Listed operations do not describe an open workload, even one that is derived from them. */
 function guardReplacedOperations({ name, definition }: AnyProtocol, config: object): object {
-  const unread = new Set(Object.entries(config).flatMap(([field, value]) => (isOperationLists(value) ? field : [])))
-  if (unread.size === 0) return config
-  const recording = new Proxy(
-    { ...config },
-    {
-      get(target, field) {
-        unread.delete(field as string)
-        return Reflect.get(target, field)
-      },
-    },
-  )
-  if (!hasOpenWorkload(() => definition.workload(recording as never)) || unread.size === 0) return config
+  const replaced = Object.entries(config).flatMap(([field, value]) => (isListedWorkload(value) ? field : []))
+  if (replaced.length === 0 || !hasOpenWorkload(() => definition.workload(config as never))) return config
   const guarded = { ...config }
-  for (const field of unread) {
+  for (const field of replaced) {
     const get = (): never => {
       throw new ModelError(
         name,

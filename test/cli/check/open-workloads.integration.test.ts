@@ -93,6 +93,11 @@ test.each([
     'configs: { mine }, workload: () => clients',
     /expected the workload to be config\.clients/,
   ],
+  [
+    'that it derives from its clients',
+    'configs: { mine }, workload: ({ clients }) => clients.map((each, c) => each.map((_, i) => any(10 * c + i)))',
+    /expected the workload to be config\.clients/,
+  ],
 ])('a suite that reads its operations refuses anyOf %s', async (_, changes, message) => {
   const cwd = projectWithFiles({})
   writeFileSync(join(cwd, 'model.js'), withShippedProperties(changes))
