@@ -3,6 +3,8 @@ import { type DeadlineRequest, type PastDeadlines, searchPastDeadlines } from '.
 import type { PropertyVerdict } from '../../explore/index.js'
 import { isSafety } from '../../kernel/base/property-kinds/index.js'
 import { isShipped, predicateOf } from '../../kernel/index.js'
+import { buildCluster } from '../../kernel/system/index.js'
+import { workloadCountOf } from '../../kernel/system/workload/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { needsComparison } from '../counterexamples/inherited.js'
 import { isUntouchedCopy } from '../loading/copies.js'
@@ -29,7 +31,7 @@ declare module '../workers/messages.js' {
   }
 }
 
-/** Each later search gets a multiple of the states of the proof before it, within these limits. */
+/** Each later search gets a multiple of the states of the proof before it, within these limits. `min` is for each listed workload. */
 const STATES = { perProvedState: 2, min: 30_000, max: 500_000 }
 /** The steps of random runs with each later horizon: for each run of the check, and in all. */
 const STEPS = { perRun: 200, max: 40_000 }
@@ -51,6 +53,9 @@ const isLimitedToHorizon = (target: Target, property: AnyProperty): boolean =>
   typeof property.expectation === 'function' &&
   property.expectation.length === 0 &&
   expected(target, property) === 'holds'
+
+const workloadsOf = ({ protocol, config, workload }: Target): number =>
+  workloadCountOf(buildCluster(protocol, { config, ...(workload && { workload }) }))
 
 interface DeclaredWork {
   readonly target: Target
@@ -80,7 +85,10 @@ export async function runPastDeadlines(
   if (properties.length === 0 || deadlines?.length === 0 || stop.reason() !== undefined) return undefined
   // It is the shipped protocol under another name.
   if (isUntouchedCopy(target.suite, target.reference.file)) return undefined
-  const wanted = Math.max(STATES.min, deadlines === undefined ? 0 : STATES.perProvedState * states)
+  const wanted = Math.max(
+    STATES.min * workloadsOf(target),
+    deadlines === undefined ? 0 : STATES.perProvedState * states,
+  )
   const request = {
     deadlines,
     states: Math.min(wanted, STATES.max, limits.states),
