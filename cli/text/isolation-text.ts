@@ -94,11 +94,11 @@ function wrapped(lines: readonly string[], render: Style['render']): string[] {
   })
 }
 
-/** The first line of the explanation defines the anomaly. */
+/** The first line of the explanation defines the anomaly. It starts with the name, spelt as in JSON and the manual. */
 function anomalyText({ count, refutes, why }: NamedAnomaly, { render, colors }: Style): string[] {
   const [meaning, ...example] = why
   const times = count === 1 ? '' : ` Found ${count} times; one of them:`
-  const heading = wrapped([`${capitalise(meaning!)}${times}`], render).map((line) => colors.bold(line))
+  const heading = wrapped([`${meaning}${times}`], render).map((line) => colors.bold(line))
   return [...heading, ...wrapped(example, render), colors.dim(`Forbidden by ${refutes} and above.`), '']
 }
 
