@@ -105,6 +105,13 @@ describe('a bug beyond the horizon', () => {
     const subject = jobs({ options: { expectation: () => ({ type: 'holds' }) } })
     expect(await searched(subject)).toMatchObject({ verdict: 'valid', proofLimits: { lastTick: 3, deadline: 5 } })
   })
+
+  test.each([(_config = {}) => ({ type: 'holds' }), (..._all) => ({ type: 'holds' })])(
+    'counts for an expectation with an optional parameter: %s',
+    async (expectation) => {
+      expect(await searched(jobs({ options: { expectation } }))).toMatchObject({ verdict: 'invalid' })
+    },
+  )
 })
 
 describe('a property that is vacuous within the horizon', () => {
