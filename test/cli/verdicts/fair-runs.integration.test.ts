@@ -46,7 +46,7 @@ test.each([
 
 test('a proof for each process states the fair actions, in text and JSON', async () => {
   const { text } = await results(turnstile(3, strong), 'exhaust')
-  expect(text).toMatch(/enters leadsTo proved Assumes weak fairness of Leave; strong fairness of Enter /)
+  expect(text).toMatch(/enters leadsTo proved Scope size=3 Assumes weak fairness of Leave; strong fairness of Enter /)
   const { stdout } = await results(turnstile(3, strong), 'check --config a --json')
   expect(JSON.parse(stdout).targets[0].assumptions).toEqual([
     { kind: 'weak-fairness', of: ['Leave'], property: 'enters' },
