@@ -23,10 +23,15 @@ async function mutateAndReport(target: string, flags: MutateFlags & OutputFlags)
   const { words } = await expandTargets([target], flags.modelFile)
   const line = new ProgressLine(flags.quiet === true)
   const begin = performance.now()
-  const onProgress = ({ phase, done, total }: MutationProgress): void =>
-    line.draw([`${done}/${total} ${PHASES[phase]}`, `${((performance.now() - begin) / 1000).toFixed(0)} s`])
+  let activity = 'starting'
+  const draw = (): void => line.draw([activity, `${((performance.now() - begin) / 1000).toFixed(0)} s`])
+  const onProgress = ({ phase, done, total }: MutationProgress): void => {
+    activity = `${done}/${total} ${PHASES[phase]}`
+    draw()
+  }
   const word = onlyTarget(words, 'of mutate')
-  const output = await runMutate(word, flags, onProgress).finally(() => line.clear())
+  // One trial may take minutes, during which no count changes.
+  const output = await line.tickDuring(() => runMutate(word, flags, onProgress), draw)
   if (flags.json) printJson(output, flags)
   else print(mutateText(output, styleOf(flags), flags, await mutantLocator(word, flags)), flags)
   if (flags.html !== undefined) writeText(flags.html, (await import('../pages/mutate-page.js')).mutatePage(output))

@@ -6,6 +6,7 @@ import { printError } from '../print.js'
 const ERASE = '\r\x1b[K'
 const COLUMNS_DEFAULT = 80
 const LOG_INTERVAL_DEFAULT_SECONDS = 15
+const TICK_MS = 1_000
 
 /** A caller of `main` reads its streams, and has no use for a log. */
 function logIntervalMs(): number {
@@ -24,6 +25,11 @@ export class ProgressLine {
   constructor(isQuiet: boolean) {
     this.isTerminal = !isQuiet && currentIo().stderr.isTTY === true
     this.logIntervalMs = isQuiet ? Infinity : logIntervalMs()
+  }
+
+  /** The time between two ticks of `tickDuring`. */
+  protected get tickMs(): number {
+    return Math.min(TICK_MS, this.logIntervalMs)
   }
 
   /** Whether `draw` would write anything now. */
@@ -48,6 +54,18 @@ export class ProgressLine {
     while (kept.length > 1 && widthOf(kept.join(' · ')) > width) kept.splice(Math.max(1, kept.length - 2), 1)
     stderr.write(ERASE + firstColumns(kept.join(' · '), width))
     this.#isDrawn = true
+  }
+
+  /** Calls `onTick` regularly until `work` ends, and then clears the line. Progress can so be shown while no count changes. */
+  async tickDuring<T>(work: () => Promise<T>, onTick: () => void): Promise<T> {
+    const isEverShown = this.isTerminal || this.logIntervalMs < Infinity
+    const timer = isEverShown ? setInterval(onTick, this.tickMs).unref() : undefined
+    try {
+      return await work()
+    } finally {
+      clearInterval(timer)
+      this.clear()
+    }
   }
 
   clear(): void {

@@ -6,7 +6,6 @@ import { printError } from '../print.js'
 import { ProgressLine } from './progress-line.js'
 
 const REDRAW_MS = 250
-const TICK_MS = 1_000
 /** Findings, and activities on a terminal, are shown after this share of the log's interval. */
 const EARLY_SHARE = 1 / 3
 
@@ -43,8 +42,7 @@ export class Progress extends ProgressLine {
 
   /** Also reports while no count changes, once `work` has become long. */
   async during<T>(work: () => Promise<T>): Promise<T> {
-    if (this.logIntervalMs === Infinity && !this.isTerminal) return work().finally(() => this.clear())
-    const timer = setInterval(() => this.#tick(), Math.min(TICK_MS, this.logIntervalMs)).unref()
+    if (this.logIntervalMs === Infinity && !this.isTerminal) return work()
     setActivityListener({
       onPhase: (phase) => {
         if (phase.name !== this.#phase?.name) this.#drawnAt = -Infinity
@@ -59,11 +57,9 @@ export class Progress extends ProgressLine {
       },
     })
     try {
-      return await work()
+      return await this.tickDuring(work, () => this.#tick())
     } finally {
-      clearInterval(timer)
       setActivityListener(undefined)
-      this.clear()
     }
   }
 
@@ -72,7 +68,7 @@ export class Progress extends ProgressLine {
     if (now - this.#begin < this.logIntervalMs * EARLY_SHARE) return
     for (const finding of this.#findings) {
       // Most findings are shrunk at once, and their report follows.
-      if (now - finding.at < Math.min(TICK_MS, this.logIntervalMs)) continue
+      if (now - finding.at < this.tickMs) continue
       this.#findings.delete(finding)
       this.clear()
       printError(finding.text)
