@@ -1,14 +1,16 @@
-/** The state that the phases share while they check one target. */
+/**
+ * The state that the phases share while they check one target. What a phase learns goes to one of four places:
+ *
+ * - `ledger` holds the facts about properties, from which every verdict is derived.
+ * - `evidence`, `runs` and `diagnostics` hold what else later phases act on. They decide from it which facts to add, and how much
+ *   more work to do. This is one reason why the order of the phases matters.
+ * - The notes are only reported. A phase writes them with `note` and its variants, and decides nothing from them.
+ * - What only one or two phases need from round to round is not here, but in their own files: see `phases/memory.ts`.
+ */
 
 import { toModel } from '../../explore/exhaustive/model/index.js'
 import { type BatchResult, PropertyFindings } from '../../explore/index.js'
-import {
-  Ledger,
-  type LedgerPhase,
-  type LedgerVerdict,
-  type PhaseContext,
-  type WitnessFact,
-} from '../../explore/verdicts/ledger/index.js'
+import { Ledger, type LedgerPhase, type LedgerVerdict, type PhaseContext } from '../../explore/verdicts/ledger/index.js'
 import type { UnsupportedProperty } from '../../explore/verdicts/unexercised/index.js'
 import type { BudgetName } from '../../kernel/base/events/index.js'
 import { Diagnostics } from '../../kernel/guards/index.js'
@@ -23,20 +25,14 @@ import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 import { hasUnexpectedViolation } from './bail.js'
 import type { ViolationListener } from './early-violations.js'
-import { GuidedProgress } from './guided/progress.js'
 import type { GuidedListener } from './guided/searches.js'
 import type { ShardFindings } from './options.js'
 import type { Round } from './rounds.js'
 import type { SamplingPlan } from './sampling-plan.js'
 import type { Rerun } from './saved-failures/rerun.js'
-import {
-  allProperties,
-  concludeTarget,
-  type ForcedOutcomes,
-  noWork,
-  type TargetOutcome,
-  type TargetWork,
-} from './target-outcome.js'
+import { noEvidence, type TargetEvidence } from './target-evidence.js'
+import { type ForcedOutcomes, NO_NOTES, type TargetNotes, type UnconfirmedLiveness } from './target-notes.js'
+import { allProperties, concludeTarget, type TargetAssessment, type TargetOutcome } from './target-outcome.js'
 import { withoutUnsupported } from './unsupported.js'
 
 export type CheckPhase = LedgerPhase<CheckState, void | Promise<void>>
@@ -64,29 +60,23 @@ export interface CheckInputs {
 
 export class CheckState implements PhaseContext {
   readonly ledger = new Ledger()
-  /** Without its unsupported properties, and those that searches misjudge. */
-  target: Target
-  wire: WireTarget
-  /** The totals of the random runs. */
+  readonly evidence: { -readonly [Field in keyof TargetEvidence]: TargetEvidence[Field] }
+  /** The totals of the random runs, without those with late messages. */
   runs: PropertyFindings
+  /** What the guards have observed in the runs and the searches. */
   readonly diagnostics = new Diagnostics()
-  /** What the report says about the work. It has no bearing on the verdicts. */
-  readonly work: { -readonly [Field in keyof TargetWork]: TargetWork[Field] }
-  /** The shrinking that has started, by property and run. */
-  readonly shrinking = new Map<string, Promise<void>>()
-  /** The unexpected violations in stored runs that are not yet in the ledger. */
-  readonly storedViolations: WitnessFact[] = []
-  /** The runs that violate liveness by getting stuck. They wait for its search, which may find a shorter lasso. */
-  readonly stuckRuns: NonNullable<BatchResult['stuckRuns']>[number][] = []
-  /** The number of runs that have been offered for continuation. */
-  livenessRuns = 0
-  readonly guidedProgress = { safety: new GuidedProgress(), liveness: new GuidedProgress() }
-  /** The budget of the longest direct runs so far; undefined if the check makes none. */
-  directSteps: number | undefined
-  /** The steps of the last search from each script; undefined before the scripts are followed. */
-  scriptSteps: number | undefined
-  /** The whole budgets, and the part of them that is due by now. */
+  #notes = NO_NOTES
+
+  /** The target that the phases work on. It lacks the unsupported properties, and those that searches would misjudge. */
+  target: Target
+  /** The same target, in the form that is sent to a worker. */
+  wire: WireTarget
+
+  // The remaining fields are the schedule, which `TargetCheck` sets. The only phase that changes it is `shortenExtraRound`.
+
+  /** The budgets of the whole check. */
   plan: SamplingPlan
+  /** The part of those budgets that is due by the end of the current round. */
   round: Round
   /** The number of rounds that have begun. */
   rounds = 0
@@ -104,7 +94,7 @@ export class CheckState implements PhaseContext {
     this.round = { ...this.plan, isFirst: true, isLast: false }
     this.wire = wireTarget(this.target, this.plan.faults, this.plan.scheduler)
     this.runs = new PropertyFindings(this.target.properties)
-    this.work = noWork(inputs.target, allProperties(this.target))
+    this.evidence = noEvidence(allProperties(this.target))
   }
 
   /** Leaves some properties out of the work. Call it before any run. */
@@ -112,7 +102,7 @@ export class CheckState implements PhaseContext {
     this.target = target
     this.wire = wireTarget(target, this.plan.faults, this.plan.scheduler)
     this.runs = new PropertyFindings(target.properties)
-    this.work.checked = allProperties(target)
+    this.evidence.checked = allProperties(target)
   }
 
   /** Only `--bail` ends a check before its budgets are spent. */
@@ -128,7 +118,7 @@ export class CheckState implements PhaseContext {
   }
 
   /** The verdicts so far, with the expectations as declared. */
-  verdicts(properties: readonly AnyProperty[] = this.work.checked): LedgerVerdict[] {
+  verdicts(properties: readonly AnyProperty[] = this.evidence.checked): LedgerVerdict[] {
     return properties.map((property) =>
       withoutExcusedThrow(this.target, this.ledger.verdict(property, expected(this.target, property))),
     )
@@ -145,27 +135,52 @@ export class CheckState implements PhaseContext {
   }
 
   addFurtherBudgets(budgets: readonly BudgetName[]): void {
-    this.work.furtherBudgets = [...new Set([...(this.work.furtherBudgets ?? []), ...budgets])]
+    this.evidence.furtherBudgets = [...new Set([...(this.evidence.furtherBudgets ?? []), ...budgets])]
   }
 
-  addForcedOutcomes({ property, forcedOutcomes = [] }: ForcedOutcomes): void {
+  /** Records something for the report. Each field that is given replaces its earlier value. */
+  note(notes: Partial<TargetNotes>): void {
+    this.#notes = { ...this.#notes, ...notes }
+  }
+
+  noteSeconds(seconds: number): void {
+    this.note({ seconds: this.#notes.seconds + seconds })
+  }
+
+  noteForcedOutcomes({ property, forcedOutcomes = [] }: ForcedOutcomes): void {
     if (forcedOutcomes.length > 0)
-      this.work.forcedOutcomes = [...(this.work.forcedOutcomes ?? []), { property, forcedOutcomes }]
+      this.note({ forcedOutcomes: [...(this.#notes.forcedOutcomes ?? []), { property, forcedOutcomes }] })
   }
 
+  noteUnconfirmedLiveness(violation: UnconfirmedLiveness): void {
+    this.note({ unconfirmedLiveness: [...(this.#notes.unconfirmedLiveness ?? []), violation] })
+  }
+
+  /** The verdicts so far, as a report would give them, and the evidence. It holds a copy of the ledger. */
+  assessment(): TargetAssessment {
+    const { runs, steps, activity } = this.runs
+    const { report } = this.runs.coverage
+    const coverage = report && toModel(this.target.protocol).coverage(report)
+    const totals = { runs, steps, activity, coverage, diagnostics: this.diagnostics.toReport() }
+    const unfinishedLiveness = this.evidence.unfinishedLiveness?.filter((name) => !this.ledger.hasWitness(name)) ?? []
+    const work = { target: this.inputs.target, ...this.evidence, ...totals, unfinishedLiveness }
+    return concludeTarget(work, this.ledger.copy())
+  }
+
+  /** The assessment together with the notes. Use it only to report, and `assessment` to decide. */
   outcome(): TargetOutcome {
-    const { runs, steps, activity, handlerCalls, lookups, coverage } = this.runs
-    const sampled = coverage.report && toModel(this.target.protocol).coverage(coverage.report)
-    // The few runs before a proof may miss a handler that the search ran.
-    const search = this.work.searched?.requested
+    const assessment = this.assessment()
+    const { coverage, searched } = assessment
+    const { handlerCalls, lookups } = this.runs
+    // The few runs before a proof may miss a handler that a search ran, and the report must not say that it never ran.
+    const search = searched?.requested
     const isNever = (name: string): boolean =>
-      (!search?.isComplete || search.handlersNever.includes(name)) && !hasRunLater(this.work.laterSearches, name)
-    const totals = {
-      ...{ runs, steps, activity, diagnostics: this.diagnostics.toReport() },
-      coverage: sampled && { ...sampled, handlersNever: sampled.handlersNever.filter(isNever) },
+      (!search?.isComplete || search.handlersNever.includes(name)) && !hasRunLater(this.#notes.laterSearches, name)
+    return {
+      ...assessment,
+      ...this.#notes,
+      coverage: coverage && { ...coverage, handlersNever: coverage.handlersNever.filter(isNever) },
       memoHitRate: lookups === 0 ? 0 : 1 - Math.min(1, handlerCalls / lookups),
     }
-    const unfinishedLiveness = this.work.unfinishedLiveness?.filter((name) => !this.ledger.hasWitness(name)) ?? []
-    return concludeTarget({ ...this.work, ...totals, unfinishedLiveness }, this.ledger.copy())
   }
 }

@@ -9,22 +9,22 @@ import { lacksRuns } from './phases/runs.js'
 import { withdrawsPass } from './phases/unexercised.js'
 import { isUnprovedPass } from './proof.js'
 import type { CheckedProperty } from './result.js'
-import { summariseTarget, type TargetOutcome } from './target-outcome.js'
+import { summariseTarget, type TargetAssessment } from './target-outcome.js'
 
 /** With `--bail`, a probe precedes the quick round. */
 export const isBeyondQuick = ({ plan, rounds }: CheckState): boolean =>
   plan.quick !== undefined && rounds > (plan.bail ? 2 : 1)
 
 /** The first round of `--bail` is only a probe. A missing witness, or a fault that never occurred, may still come with more work. */
-export function hasAnswer(state: CheckState, outcome: TargetOutcome): boolean {
+export function hasAnswer(state: CheckState, assessment: TargetAssessment): boolean {
   if (state.plan.bail && state.round.isFirst) return false
-  const { target } = outcome
+  const { target } = assessment
   // A script has its whole budget in the first round, so more rounds cannot help it.
-  const properties = outcome.properties.filter((each) => !isScript(each) || each.name === target.caughtBy)
+  const properties = assessment.properties.filter((each) => !isScript(each) || each.name === target.caughtBy)
   if (state.plan.bail ? hasUnexpectedViolation(properties) : breaksContract(properties)) return true
   // Further rounds do not repeat a comparison with the base.
   if (properties.some(({ inherited }) => inherited?.status === 'unknown')) return true
-  if (isHarmlessBug(outcome)) return false
+  if (isHarmlessBug(assessment)) return false
   // The others get the same work as if the violated lemmas were waived.
   const remarks = outgrownLemmas(target.suite, properties).flatMap(({ names }) => names)
   const isUntestable = ({ name, cause }: CheckedProperty): boolean => cause === 'vacuous' && remarks.includes(name)
@@ -35,10 +35,12 @@ export function hasAnswer(state: CheckState, outcome: TargetOutcome): boolean {
 }
 
 /** A violated lemma is often the first sign of a bug that needs a few more steps. `--bail` ends at the lemma. */
-export function deservesLemmaRound({ plan, lemmaRound }: CheckState, outcome: TargetOutcome): boolean {
-  const { target, properties } = outcome
+export function deservesLemmaRound({ plan, lemmaRound }: CheckState, assessment: TargetAssessment): boolean {
+  const { target, properties } = assessment
   if (plan.bail || lemmaRound !== undefined || target.caughtBy !== null || breaksContract(properties)) return false
-  return hasUnexpectedViolation(properties) && properties.some((each) => !each.lemma && isUnprovedPass(outcome, each))
+  return (
+    hasUnexpectedViolation(properties) && properties.some((each) => !each.lemma && isUnprovedPass(assessment, each))
+  )
 }
 
 /** Whether no further work can make a promise pass: no reachable state tests it, or a complete search has left a stall open. */

@@ -9,14 +9,16 @@ import { isShipped } from '../../kernel/index.js'
 import { levelsAmong, type Strongest, strongestDecided } from '../../properties/oracles/lattices/index.js'
 import type { Target } from '../loading/targets.js'
 import type { CheckedProperty } from './result.js'
-import type { TargetOutcome } from './target-outcome.js'
+import type { TargetAssessment } from './target-outcome.js'
 
 /** Whether the property holds, not vacuously, in every state of a search that finished. */
-export const holdsInAllStates = ({ ledger }: TargetOutcome, property: PropertyVerdict): boolean =>
+export const holdsInAllStates = ({ ledger }: TargetAssessment, property: PropertyVerdict): boolean =>
   property.verdict === 'valid' && isSafety(property) && ledger.holdsEverywhere(property.name)
 
-export const isPassProved = (outcome: TargetOutcome, property: TargetOutcome['properties'][number]): boolean =>
-  isLiveness(property) ? property.upTo === undefined : holdsInAllStates(outcome, property)
+export const isPassProved = (
+  assessment: TargetAssessment,
+  property: TargetAssessment['properties'][number],
+): boolean => (isLiveness(property) ? property.upTo === undefined : holdsInAllStates(assessment, property))
 
 /** What keeps a complete search from being a plain proof. */
 export function proofConditionOf(
@@ -49,7 +51,7 @@ const restsOnAssumption = ({ protocol }: Target, declarations: readonly Reductio
   !isShipped(protocol) && declarations.some(({ status }) => status === 'assumed')
 
 /** Whether no further run could change the verdict of a property other than liveness. None changes that of a script. */
-export function isSafetySettled({ target, searched, properties, ledger }: TargetOutcome): boolean {
+export function isSafetySettled({ target, searched, properties, ledger }: TargetAssessment): boolean {
   const isTrusted = !restsOnAssumption(target, searched?.requested.declarations)
   const isProved = (each: PropertyVerdict): boolean =>
     isTrusted && isSearchedOut(ledger, each) && (isReachability(each) || each.verdict === 'valid')
@@ -58,30 +60,32 @@ export function isSafetySettled({ target, searched, properties, ledger }: Target
   )
 }
 
-export const isTargetProved = (outcome: TargetOutcome): boolean =>
-  areAllProved(outcome, outcome.searched?.requested.declarations, (property) => holdsInAllStates(outcome, property))
+export const isTargetProved = (assessment: TargetAssessment): boolean =>
+  areAllProved(assessment, assessment.searched?.requested.declarations, (property) =>
+    holdsInAllStates(assessment, property),
+  )
 
 /** Whether properties passed without a proof, and a violation of another, or in another configuration, has ended the searches that might have refuted them. */
-export function isCutByViolation(outcome: TargetOutcome): boolean {
-  return hasViolationEndedSearches(outcome) && outcome.properties.some((each) => isUnprovedPass(outcome, each))
+export function isCutByViolation(assessment: TargetAssessment): boolean {
+  return hasViolationEndedSearches(assessment) && assessment.properties.some((each) => isUnprovedPass(assessment, each))
 }
 
 /** Whether the property passed only a part of the work that was planned for it. Reports do not show that as a pass. */
-export const isPassCutShort = (outcome: TargetOutcome, property: CheckedProperty): boolean =>
-  (outcome.isCutShort === true || hasViolationEndedSearches(outcome)) && isUnprovedPass(outcome, property)
+export const isPassCutShort = (assessment: TargetAssessment, property: CheckedProperty): boolean =>
+  (assessment.isCutShort === true || hasViolationEndedSearches(assessment)) && isUnprovedPass(assessment, property)
 
-export const isUnprovedPass = (outcome: TargetOutcome, property: CheckedProperty): boolean =>
-  property.verdict === 'valid' && !isReachability(property) && !isPassProved(outcome, property)
+export const isUnprovedPass = (assessment: TargetAssessment, property: CheckedProperty): boolean =>
+  property.verdict === 'valid' && !isReachability(property) && !isPassProved(assessment, property)
 
-function hasViolationEndedSearches({ properties, target, isCutByOtherConfig }: TargetOutcome): boolean {
+function hasViolationEndedSearches({ properties, target, isCutByOtherConfig }: TargetAssessment): boolean {
   const endsSearches = ({ name, verdict, expected, lemma }: PropertyVerdict): boolean =>
     verdict === 'invalid' && ((expected === 'holds' && !lemma) || name === target.caughtBy)
   return isCutByOtherConfig === true || properties.some((each) => !isScript(each) && endsSearches(each))
 }
 
-export const isLevelCutShort = (outcome: TargetOutcome): boolean =>
-  levelsAmong(outcome.properties).some((each) => isPassCutShort(outcome, each))
+export const isLevelCutShort = (assessment: TargetAssessment): boolean =>
+  levelsAmong(assessment.properties).some((each) => isPassCutShort(assessment, each))
 
 /** The strongest levels that passed. There is no answer if the check of one of them was cut short. */
-export const strongestPassed = (outcome: TargetOutcome): Strongest | undefined =>
-  isLevelCutShort(outcome) ? undefined : strongestDecided(outcome.properties)
+export const strongestPassed = (assessment: TargetAssessment): Strongest | undefined =>
+  isLevelCutShort(assessment) ? undefined : strongestDecided(assessment.properties)

@@ -17,7 +17,7 @@ import { isSafetySettled } from './proof.js'
 import { RoundSchedule } from './rounds.js'
 import { withRunsByWork } from './run-work.js'
 import type { SamplingPlan } from './sampling-plan.js'
-import { isCaught, type TargetOutcome } from './target-outcome.js'
+import { isCaught, type TargetAssessment, type TargetOutcome } from './target-outcome.js'
 import { unsupportedBy } from './unsupported.js'
 
 export interface RoundResult {
@@ -67,9 +67,9 @@ export class TargetCheck {
   /** Work is saved only if the target already has an answer, so that saving never turns a result into `unknown`. */
   #planRound(state: CheckState, plan: SamplingPlan, hasModelFailed: boolean): void {
     const maySave =
-      (hasModelFailed || plan.runsMin !== undefined) && state.rounds > 0 && hasAnswer(state, state.outcome())
+      (hasModelFailed || plan.runsMin !== undefined) && state.rounds > 0 && hasAnswer(state, state.assessment())
     const isCut = maySave && hasModelFailed && (plan.endsEarly || !plan.hasGivenStates)
-    if (isCut) state.work.isCutByOtherConfig = true
+    if (isCut) state.evidence.isCutByOtherConfig = true
     const skipsRestrictions = plan.runsMin !== undefined && !plan.hasGivenStates && (maySave || state.rounds === 0)
     state.plan = {
       ...(maySave ? withRunsByWork(plan, state.runs) : plan),
@@ -79,7 +79,7 @@ export class TargetCheck {
   }
 
   async #runRound(state: CheckState): Promise<void> {
-    const { round, work, ledger } = state
+    const { round, evidence, ledger } = state
     const begin = performance.now()
     state.rounds++
     const withdraw = isBeyondQuick(state) ? announceFinding(extraRoundNotice(state)) : undefined
@@ -88,22 +88,24 @@ export class TargetCheck {
     } finally {
       withdraw?.()
     }
-    work.seconds += (performance.now() - begin) / 1000
+    state.noteSeconds((performance.now() - begin) / 1000)
 
     const { target } = state
-    const outcome = state.outcome()
+    const assessment = state.assessment()
     const isLivenessSettled = ({ name }: { readonly name: string }): boolean =>
       ledger.hasWitness(name) || ledger.about(name).searched?.end === 'complete'
-    const isSettled = isSafetySettled(outcome) && (target.notSampled ?? []).every(isLivenessSettled)
-    if (this.inputs.stop.reason() !== undefined && !isCaught(outcome) && !isSettled) work.isCutShort = true
-    const isDone = round.isLast || needsNoMoreWork(state, outcome)
-    if (!isDone && state.plan.quick !== undefined && hasAnswer(state, outcome)) {
-      if (deservesLemmaRound(state, outcome) && (await this.inputs.claimLemmaRound?.()))
+    const isSettled = isSafetySettled(assessment) && (target.notSampled ?? []).every(isLivenessSettled)
+    if (this.inputs.stop.reason() !== undefined && !isCaught(assessment) && !isSettled) evidence.isCutShort = true
+    const isDone = round.isLast || needsNoMoreWork(state, assessment)
+    let hasEndedQuickly = false
+    if (!isDone && state.plan.quick !== undefined && hasAnswer(state, assessment)) {
+      if (deservesLemmaRound(state, assessment) && (await this.inputs.claimLemmaRound?.()))
         state.lemmaRound = state.rounds + 1
-      else work.hasEndedQuickly = true
+      else hasEndedQuickly = true
     }
-    const isSpent = isDone || work.hasEndedQuickly === true
-    const hasBailed = state.plan.bail === true && (state.isAnswered || hasUnexpectedViolation(outcome.properties))
+    if (hasEndedQuickly) state.note({ hasEndedQuickly })
+    const isSpent = isDone || hasEndedQuickly
+    const hasBailed = state.plan.bail === true && (state.isAnswered || hasUnexpectedViolation(assessment.properties))
     // A violation that only the last phases found has cut nothing short.
     if (hasBailed && (!isSpent || hasUnexpectedViolation(state.verdicts(target.properties)))) ledger.add(BAIL)
     state.isClosing = isSpent || hasBailed
@@ -111,19 +113,20 @@ export class TargetCheck {
   }
 }
 
-function needsNoMoreWork(state: CheckState, outcome: TargetOutcome): boolean {
+function needsNoMoreWork(state: CheckState, assessment: TargetAssessment): boolean {
   const { untilCaught, endsEarly } = state.plan
-  if (outcome.error !== undefined || outcome.interrupted !== undefined) return true
-  if (isCaught(outcome)) return untilCaught || endsEarly
-  if (isHarmlessBug(outcome) && state.ledger.holdsEverywhere(outcome.target.caughtBy!)) return untilCaught
-  if (outcome.searched?.requested.isComplete !== true && (lacksRuns(state) || searchesAssertions(state))) return false
-  return endsEarly && isSafetySettled(outcome) && !outcome.unfinishedLiveness?.length
+  if (assessment.error !== undefined || assessment.interrupted !== undefined) return true
+  if (isCaught(assessment)) return untilCaught || endsEarly
+  if (isHarmlessBug(assessment) && state.ledger.holdsEverywhere(assessment.target.caughtBy!)) return untilCaught
+  if (assessment.searched?.requested.isComplete !== true && (lacksRuns(state) || searchesAssertions(state)))
+    return false
+  return endsEarly && isSafetySettled(assessment) && !assessment.unfinishedLiveness?.length
 }
 
 /** Names what kept the last round from being a quick answer, since the next may take ten times as long. */
 function extraRoundNotice(state: CheckState): string {
   const { target, rounds } = state
-  const goals = state.outcome().properties.flatMap((property) => {
+  const goals = state.assessment().properties.flatMap((property) => {
     const { verdict, expected, kind } = property
     const title = `'${propertyTitle(property)}'`
     if (isScript(property)) return []

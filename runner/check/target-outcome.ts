@@ -1,16 +1,12 @@
-/** The outcome of checking one target: the work that was done, and the verdicts that follow from its ledger. */
+/**
+ * The outcome of checking one target: the verdicts that follow from its ledger, together with its evidence and its
+ * notes.
+ */
 
 import { type Verdict, worst } from '../../checkers/index.js'
-import type { BoundedSearch, IdleDeliveries, LaterSearch, ScopeProofs } from '../../explore/analyses/bounded/index.js'
-import type { DirectReport } from '../../explore/analyses/direct/index.js'
 import { toModel } from '../../explore/exhaustive/model/index.js'
-import type { CoverageReport, PropertyVerdict } from '../../explore/index.js'
-import type { Activity } from '../../explore/judging/coverage/index.js'
-import type { LivenessFinding } from '../../explore/liveness/graph/index.js'
+import type { PropertyVerdict } from '../../explore/index.js'
 import { type Ledger, type LedgerFact, type LedgerVerdict, missingToolOf } from '../../explore/verdicts/ledger/index.js'
-import type { Unexercised } from '../../explore/verdicts/unexercised/index.js'
-import type { BudgetName } from '../../kernel/base/events/index.js'
-import type { DiagnosticReport } from '../../kernel/guards/index.js'
 import type { Budgets } from '../../kernel/index.js'
 import { type AnyProperty, isLiveness } from '../../properties/index.js'
 import { ASSERTIONS_HOLD, assertionsPlaceholder, isAssertionsProperty } from '../../properties/internal.js'
@@ -21,60 +17,28 @@ import { assertionExpectation } from '../counterexamples/assertions.js'
 import { settleExpectation } from '../counterexamples/inherited.js'
 import { expected, expectedViolationReason, type Target } from '../loading/targets.js'
 import { areAsExpected } from '../summary/index.js'
-import type { GuidedOutput } from './guided/result.js'
 import type { CheckedProperty, SavedFailure } from './result.js'
+import { noEvidence, type RunTotals, type TargetEvidence } from './target-evidence.js'
+import { NO_NOTES, type TargetNotes } from './target-notes.js'
 
-export type ForcedOutcomes = Pick<LivenessFinding, 'property' | 'forcedOutcomes'>
+/** What `concludeTarget` derives from a ledger. */
+export interface TargetVerdicts {
+  readonly ledger: Ledger
+  readonly verdict: Verdict
+  readonly asExpected: boolean | null
+  readonly properties: readonly CheckedProperty[]
+  /** One shrunk trace per violated property, by its name. */
+  readonly counterexamples: ReadonlyMap<string, Trace>
+  /** Whether the interruption is a missing tool, so that more time would not help. */
+  readonly lacksTool?: boolean
+  /** It is recorded rather than thrown, so that earlier counterexamples survive. */
+  readonly error?: Error
+}
 
-export interface TargetWork extends AdvisedOutcome {
+/** The verdicts of a target and the evidence for them. A function that decides on further work takes this type, which has no notes. */
+export interface TargetAssessment extends TargetVerdicts, TargetEvidence, RunTotals {
+  /** The target as it was requested, with all its properties. */
   readonly target: Target
-  /** Its properties that get a verdict, liveness last. */
-  readonly checked: readonly AnyProperty[]
-  /** Undefined if sampling stopped before the cluster was built. */
-  readonly budgets: Budgets | undefined
-  readonly runs: number
-  readonly steps: number
-  /** Further runs, with late messages. */
-  readonly lateRuns: number
-  /** The step limit that applied to this target. */
-  readonly stepsMax: number | undefined
-  /** Undefined if no batch finished. */
-  readonly coverage: CoverageReport | undefined
-  /** What the direct runs found. Undefined for shipped code. */
-  readonly direct?: DirectReport | undefined
-  readonly diagnostics?: DiagnosticReport
-  /** What occurred in the runs, and in the largest liveness search. */
-  readonly activity?: Activity | undefined
-  readonly livenessActivity?: Activity | undefined
-  /** The faults and bounds that occurred in the runs with late messages, and in guided search. */
-  readonly furtherBudgets?: readonly BudgetName[]
-  /** What was declared and never happened. Set after the last round, unless an error ended the check. */
-  readonly unexercised?: readonly Unexercised[]
-  readonly seconds: number
-  readonly memoHitRate: number
-  /** The last safety search, if any. */
-  readonly searched?: Omit<BoundedSearch, 'facts'>
-  /** Present if that search did not finish, and smaller scopes were tried. */
-  readonly scopes?: Omit<ScopeProofs, 'facts'> & { readonly idle: IdleDeliveries | undefined }
-  /** The searches past the deadlines beyond the clock's horizon. */
-  readonly laterSearches?: readonly LaterSearch[]
-  /** Absent if guided search is disabled. */
-  readonly guided?: GuidedOutput
-  /** Liveness properties that a search with a higher state limit might still decide or refute. */
-  readonly unfinishedLiveness?: readonly string[]
-  readonly forcedOutcomes?: readonly ForcedOutcomes[]
-  /** Liveness violations in a declared smaller configuration that did not carry over to the requested one. */
-  readonly unconfirmedLiveness?: readonly { readonly property: string; readonly config: string }[]
-  /** Why the runs ended early, if they did. */
-  readonly interrupted: string | undefined
-  /** Whether a stop came before the searches had ended. The passes of finished runs stand, and the report says so. */
-  readonly isCutShort?: boolean
-  /** Whether `quick` ended it with budget left. */
-  readonly hasEndedQuickly?: boolean
-  /** Whether a violation in another configuration of its model ended its default work. */
-  readonly isCutByOtherConfig?: boolean
-  /** The replayed failures of the example database, if it had any for this target. */
-  readonly saved?: readonly SavedFailure[]
 }
 
 /** A check of a configuration with some of its bounds raised by one. It has no bearing on the verdicts. */
@@ -88,17 +52,8 @@ export interface BeyondBounds {
   readonly error?: string
 }
 
-export interface TargetOutcome extends TargetWork {
-  readonly ledger: Ledger
-  readonly verdict: Verdict
-  readonly asExpected: boolean | null
-  readonly properties: readonly CheckedProperty[]
-  /** One shrunk trace per violated property, by its name. */
-  readonly counterexamples: ReadonlyMap<string, Trace>
-  /** Whether the interruption is a missing tool, so that more time would not help. */
-  readonly lacksTool?: boolean
-  /** It is recorded rather than thrown, so that earlier counterexamples survive. */
-  readonly error?: Error
+/** Everything that a report needs. The fields declared here, like the advice, are added after the phases have ended. */
+export interface TargetOutcome extends TargetAssessment, TargetNotes, AdvisedOutcome {
   readonly change?: ChangeOutput
   readonly changeEffect?: ChangeEffect
   /** The smaller scopes in which a step differed from the base's. Absent unless all were compared. */
@@ -109,12 +64,18 @@ export interface TargetOutcome extends TargetWork {
 
 export const allProperties = ({ properties, notSampled = [] }: Target): AnyProperty[] => [...properties, ...notSampled]
 
-export const noWork = (target: Target, checked = allProperties(target)): TargetWork => ({
-  ...{ target, checked, runs: 0, steps: 0, lateRuns: 0, seconds: 0, memoHitRate: 0 },
-  ...{ budgets: undefined, stepsMax: undefined, coverage: undefined, interrupted: undefined },
+/** The fields of an outcome, other than its verdicts, for a target that no phase has worked on. */
+export const noWork = (target: Target): Omit<TargetOutcome, keyof TargetVerdicts> => ({
+  ...{ target, runs: 0, steps: 0, coverage: undefined },
+  ...noEvidence(allProperties(target)),
+  ...NO_NOTES,
 })
 
-export function concludeTarget(work: TargetWork, ledger: Ledger): TargetOutcome {
+/** Adds the verdicts to `work`. They follow from the ledger, the target's expectations and the list of checked properties alone. */
+export function concludeTarget<Work extends Pick<TargetAssessment, 'target' | 'checked'>>(
+  work: Work,
+  ledger: Ledger,
+): Work & TargetVerdicts {
   const { target, checked } = work
   const { defaultExpectation } = toModel(target.protocol)
   const declared = [...checked, ...(target.scripts ?? [])]
@@ -158,7 +119,7 @@ export function summariseTarget(
   target: Target,
   properties: readonly PropertyVerdict[],
   error?: Error,
-): Pick<TargetOutcome, 'verdict' | 'asExpected'> {
+): Pick<TargetVerdicts, 'verdict' | 'asExpected'> {
   const { caughtBy } = target
   const isUnchecked = caughtBy !== null && !properties.some(({ name }) => name === caughtBy)
   const result = isUnchecked ? null : areAsExpected(target, properties)
@@ -173,5 +134,5 @@ export const savedFailureFile = (saved: readonly SavedFailure[] | undefined, pro
   saved?.find((failure) => failure.status === 'fails' && failure.property === property)?.file
 
 /** Whether a planted bug has violated the property that must catch it. */
-export const isCaught = ({ target, properties }: Pick<TargetOutcome, 'target' | 'properties'>): boolean =>
+export const isCaught = ({ target, properties }: Pick<TargetAssessment, 'target' | 'properties'>): boolean =>
   properties.some(({ name, verdict }) => name === target.caughtBy && verdict === 'invalid')

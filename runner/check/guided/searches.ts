@@ -106,8 +106,8 @@ export class GuidedSearches {
   }
 
   #merge(index: number, request: GuidedRequest, result: GuidedResult): void {
-    const { ledger, work, diagnostics, inputs } = this.state
-    const open = work.checked.filter(({ name }) => request.open.includes(name))
+    const { ledger, evidence, diagnostics, inputs } = this.state
+    const open = evidence.checked.filter(({ name }) => request.open.includes(name))
     for (const fact of factsOfGuidedSearch(open, request, result))
       ledger.add(fact.type === 'undecided' ? fact : { ...fact, searchIndex: index })
     diagnostics.merge(result.diagnostics)

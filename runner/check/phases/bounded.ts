@@ -21,7 +21,7 @@ function extendedStatesOf(state: CheckState): number | undefined {
 
 const searchBounded: CheckPhase = {
   async run(state) {
-    const { target, ledger, wire, work } = state
+    const { target, ledger, wire, evidence } = state
     const { pool, stop } = state.inputs
     const { searchStates: states, restrictionStates, skipsSymbolic = false } = state.round
     const open = target.properties.filter(({ name }) => !ledger.hasWitness(name))
@@ -30,7 +30,7 @@ const searchBounded: CheckPhase = {
     if (properties.length === 0 || states === 0 || stop.reason() !== undefined) return
     // A complete breadth-first search would leave the same properties open again.
     const isJudged = (name: string): boolean =>
-      work.searched?.requested.order === 'breadth-first' && ledger.about(name).searched?.end === 'complete'
+      evidence.searched?.requested.order === 'breadth-first' && ledger.about(name).searched?.end === 'complete'
     if (open.every((property) => isSearchedOut(ledger, property) || isJudged(property.name))) return
     const extendedStates = extendedStatesOf(state)
     state.announce(`search of up to ${count(extendedStates ?? states, 'state')}`)
@@ -43,7 +43,7 @@ const searchBounded: CheckPhase = {
         warn(`the search after the random runs did not finish: ${result.lost}`)
     } else if (result.answer !== null) {
       const { facts, ...searched } = result.answer
-      work.searched = searched
+      evidence.searched = searched
       ledger.add(...facts)
       // A search that had already found a violation reports a model error instead of throwing it.
       const error = searchErrorOf(searched.requested)

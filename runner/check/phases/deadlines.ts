@@ -5,17 +5,17 @@ import type { CheckPhase } from '../check-state.js'
 
 export const searchLaterHorizons: CheckPhase = {
   async run(state) {
-    const { target, ledger, work, plan, inputs } = state
-    const search = work.searched?.requested
+    const { target, ledger, evidence, plan, inputs } = state
+    const search = evidence.searched?.requested
     const verdicts = state.verdicts()
     if (search === undefined || breaksContract(verdicts)) return
     // The user's next step is to fix the model, so only a proof is still worth the search.
-    if (work.isCutByOtherConfig && !search.isComplete) return
+    if (evidence.isCutByOtherConfig && !search.isComplete) return
     const limits = { states: plan.searchStates, runs: plan.runs }
     const declared = { target, faults: plan.faults, verdicts, search, limits, seed: plan.seed }
     const found = await runPastDeadlines(inputs.pool, declared, inputs.stop)
     if (found === undefined || found.searches.length === 0) return
-    work.laterSearches = found.searches
+    state.note({ laterSearches: found.searches })
     for (const { passed, proved } of found.searches)
       for (const property of passed) ledger.add({ type: 'later', property, isProved: proved.includes(property) })
     for (const { trace, threw } of found.violations) {

@@ -6,8 +6,12 @@ import type { CheckPhase, CheckState } from '../check-state.js'
 import { interruptedReport, isMisjudged, needsDirectRuns, runDirectly, withoutMisjudged } from '../direct-runs.js'
 import { allProperties } from '../target-outcome.js'
 import { findBudgets } from './fault-budgets.js'
+import { phaseMemory } from './memory.js'
 
 const { quick: QUICK_STEPS, default: FULL_STEPS } = PHASE_BUDGETS.direct
+
+/** `steps` is the budget of the longest direct runs so far. It stays undefined if the check makes none. */
+const memoryOf = phaseMemory((): { steps?: number } => ({}))
 
 /** It comes first in every configuration, because code that collects what it sees looks pure once it has seen everything. */
 export const startDirectRuns: CheckPhase = {
@@ -15,9 +19,9 @@ export const startDirectRuns: CheckPhase = {
     // The report states the fault budgets even if a direct run hangs.
     await findBudgets(state)
     if (!needsDirectRuns(state.target)) return
-    state.directSteps = 0
+    memoryOf(state).steps = 0
     await extendDirectRuns(state, QUICK_STEPS)
-    state.restrictTo(withoutMisjudged(state.target, state.work.direct))
+    state.restrictTo(withoutMisjudged(state.target, state.evidence.direct))
   },
 }
 
@@ -25,30 +29,33 @@ export const startDirectRuns: CheckPhase = {
 export const finishDirectRuns: CheckPhase = {
   isMandatory: true,
   async run(state) {
-    const { target, plan, work, ledger, inputs } = state
-    if (state.directSteps === undefined || ledger.error !== undefined) return
+    const { target, plan, evidence, ledger, inputs } = state
+    const memory = memoryOf(state)
+    if (memory.steps === undefined || ledger.error !== undefined) return
     const verdicts = state.verdicts()
     const passes = verdicts.filter(({ name, verdict }) => verdict === 'valid' && !ledger.hasWitness(name))
     const hasProof = passes.some(({ name }) => ledger.about(name).searched?.end === 'complete')
     const hasViolation = target.caughtBy !== null || hasUnexpectedViolation(verdicts)
-    const isShort = plan.quick !== undefined || hasViolation || work.isCutByOtherConfig === true
+    const isShort = plan.quick !== undefined || hasViolation || evidence.isCutByOtherConfig === true
     await extendDirectRuns(state, hasProof || (passes.length > 0 && !isShort) ? FULL_STEPS : QUICK_STEPS)
     // A model that is known to diverge is worth the search for a violation.
-    if (work.direct?.divergent.length && !hasViolation) await extendDirectRuns(state, FULL_STEPS)
+    if (evidence.direct?.divergent.length && !hasViolation) await extendDirectRuns(state, FULL_STEPS)
     const reason = inputs.stop.reason()
-    if (reason !== undefined && state.directSteps < (hasProof ? FULL_STEPS : QUICK_STEPS))
-      work.direct = mergeReports(work.direct, interruptedReport(passes, reason))
+    if (reason !== undefined && memory.steps < (hasProof ? FULL_STEPS : QUICK_STEPS))
+      evidence.direct = mergeReports(evidence.direct, interruptedReport(passes, reason))
   },
 }
 
 async function extendDirectRuns(state: CheckState, steps: number): Promise<void> {
-  const { inputs, target, plan, work, directSteps: earlierSteps = 0 } = state
+  const { inputs, target, plan, evidence } = state
+  const memory = memoryOf(state)
+  const earlierSteps = memory.steps ?? 0
   if (earlierSteps >= steps) return
   if (earlierSteps > 0) state.announce('direct runs')
-  state.directSteps = steps
+  memory.steps = steps
   const report = await runDirectly(inputs, target, plan.faults, steps)
-  if (report === undefined) state.directSteps = earlierSteps
-  else work.direct = mergeReports(work.direct, report)
+  if (report === undefined) memory.steps = earlierSteps
+  else evidence.direct = mergeReports(evidence.direct, report)
 }
 
 const mergeReports = (earlier: DirectReport | undefined, later: DirectReport): DirectReport => ({
@@ -61,9 +68,11 @@ const mergeReports = (earlier: DirectReport | undefined, later: DirectReport): D
 /** The doubts enter the ledger last, because an `unknown` would prolong the rounds, which cannot resolve them. */
 export const addDirectDoubts: CheckPhase = {
   isMandatory: true,
-  run({ inputs, work, ledger }) {
-    for (const { property, gap } of work.direct?.doubts ?? []) ledger.add({ type: 'undecided', property, gap })
-    const { checked, direct } = work
-    work.checked = allProperties(inputs.target).filter((each) => checked.includes(each) || isMisjudged(direct, each))
+  run({ inputs, evidence, ledger }) {
+    for (const { property, gap } of evidence.direct?.doubts ?? []) ledger.add({ type: 'undecided', property, gap })
+    const { checked, direct } = evidence
+    evidence.checked = allProperties(inputs.target).filter(
+      (each) => checked.includes(each) || isMisjudged(direct, each),
+    )
   },
 }

@@ -2,36 +2,56 @@
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { modelKind } from '../../../kernel/index.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
+import { GuidedProgress } from '../guided/progress.js'
+import type { GuidedOutput } from '../guided/result.js'
 import { GuidedSearches } from '../guided/searches.js'
+import { phaseMemory } from './memory.js'
 
 const NO_WORK = { searches: 0, rollouts: 0, steps: 0, cells: { distinct: 0, estimate: false } }
 
+interface GuidedMemory {
+  /** How far the searches for safety violations have come. */
+  readonly safety: GuidedProgress
+  /** The work of all guided searches so far, and how the last one ended. */
+  output?: GuidedOutput
+}
+
+/** It is shared with `lassos.ts`, because the report has one entry for the guided searches of both phases. */
+export const guidedMemoryOf = phaseMemory((): GuidedMemory => ({ safety: new GuidedProgress() }))
+
+export function recordGuided(state: CheckState, output: GuidedOutput): void {
+  guidedMemoryOf(state).output = output
+  state.note({ guided: output })
+}
+
 export const guideSafety: CheckPhase = {
   async run(state) {
-    const { work, round, inputs } = state
+    const { evidence, round, inputs } = state
     if (round.guided === undefined) return
+    const { safety, output } = guidedMemoryOf(state)
     const goals = goalsOf(state)
-    const reason = work.interrupted ?? inputs.stop.reason()
-    if (goals.open.length === 0 || round.guided.steps === 0) work.guided ??= { end: 'skipped', ...NO_WORK }
-    else if (reason !== undefined) work.guided = { ...NO_WORK, ...work.guided, end: 'stopped', reason }
+    const reason = evidence.interrupted ?? inputs.stop.reason()
+    if (goals.open.length === 0 || round.guided.steps === 0)
+      recordGuided(state, output ?? { end: 'skipped', ...NO_WORK })
+    else if (reason !== undefined) recordGuided(state, { ...NO_WORK, ...output, end: 'stopped', reason })
     else {
       // A machine has only one strategy.
       const plan = modelKind(state.target.protocol).hasNetwork ? round.guided : { ...round.guided, furtherSteps: 0 }
-      work.guided = await new GuidedSearches(state, state.wire, goals, plan, state.guidedProgress.safety).run()
+      recordGuided(state, await new GuidedSearches(state, state.wire, goals, plan, safety).run())
     }
   },
 }
 
 /** `open` lists the properties whose verdict can still change. Deciding one of `until` settles the check. */
 function goalsOf(state: CheckState): { open: string[]; until: string[] } {
-  const { target, ledger, work, plan } = state
+  const { target, ledger, evidence, plan } = state
   const { caughtBy } = target
   const properties = state.verdicts(target.properties)
   const decisive = properties.filter((each) =>
     caughtBy === null ? state.isDecisive(each) && !isReachability(each) : each.name === caughtBy,
   )
   if (decisive.some(({ name }) => ledger.hasWitness(name))) return { open: [], until: [] }
-  const isSearched = work.searched?.requested.isComplete === true
+  const isSearched = evidence.searched?.requested.isComplete === true
   const open = (plan.untilCaught && caughtBy !== null ? decisive : properties)
     .filter(({ name }) => !ledger.hasWitness(name))
     // A complete search may have been declared without some properties, or have covered only `caughtBy`.

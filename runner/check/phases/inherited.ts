@@ -11,11 +11,11 @@ import type { CheckPhase } from '../check-state.js'
 
 export const compareInherited: CheckPhase = {
   async run(state) {
-    const { inputs, target, wire, plan, ledger, work } = state
-    const names = work.checked.map(({ name }) => name).filter((name) => needsComparison(target, name))
+    const { inputs, target, wire, plan, ledger, evidence } = state
+    const names = evidence.checked.map(({ name }) => name).filter((name) => needsComparison(target, name))
     // A comparison costs more than a probe, so the probes of the other configurations come first.
     if (names.length === 0 || (state.round.isProbe && !state.isClosing)) return
-    const isFull = state.isClosing && plan.quick === undefined && !breaksContract(state.outcome().properties)
+    const isFull = state.isClosing && plan.quick === undefined && !breaksContract(state.assessment().properties)
     const effort = COMPARISON_EFFORTS[isFull ? 'full' : 'quick']
     const findings = names.flatMap((name) => {
       const { witness, comparison } = ledger.about(name)

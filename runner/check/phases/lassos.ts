@@ -8,17 +8,24 @@ import { expected } from '../../loading/targets.js'
 import { awaitJob } from '../../workers/deadline.js'
 import { breaksContract } from '../bail.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
+import { GuidedProgress } from '../guided/progress.js'
 import type { GuidedOutput } from '../guided/result.js'
 import { GuidedSearches } from '../guided/searches.js'
 import { isCaught } from '../target-outcome.js'
+import { guidedMemoryOf, recordGuided } from './guided.js'
+import { phaseMemory } from './memory.js'
+import { stuckRunsOf } from './runs.js'
 
 /** A continuation costs several runs, so only one run in this many gets one, up to `CONTINUATIONS_MAX`. */
 const RUNS_PER_CONTINUATION = 10
 const CONTINUATIONS_MAX = 10_000
 
+/** `offeredRuns` counts the runs that have been offered for continuation. `guided` is the progress of the guided searches for cycles. */
+const memoryOf = phaseMemory(() => ({ offeredRuns: 0, guided: new GuidedProgress() }))
+
 export const sampleLiveness: CheckPhase = {
   async run(state) {
-    for (const { property, run } of state.stuckRuns)
+    for (const { property, run } of stuckRunsOf(state))
       if (unfinishedLiveness(state).includes(property)) state.ledger.add(witnessOf(property, run))
     await continueRuns(state)
     await guideLiveness(state)
@@ -35,13 +42,13 @@ const witnessOf = (property: string, run: number): LedgerFact => ({
 
 /** Examines the runs that this round has added. */
 async function continueRuns(state: CheckState): Promise<void> {
-  const { target, ledger, work, round } = state
+  const { target, ledger, evidence, round } = state
   const { pool, stop } = state.inputs
   const { seed, start, depth } = round
   const properties = openLiveness(state)
-  const done = state.livenessRuns
+  const done = memoryOf(state).offeredRuns
   // Of the shards, only the one with the first runs continues any. A machine may have too many initial states for runs.
-  if (properties.length === 0 || (start > 0 && round.runs > 1) || round.runs <= done || work.budgets === undefined)
+  if (properties.length === 0 || (start > 0 && round.runs > 1) || round.runs <= done || evidence.budgets === undefined)
     return
   // The overview continues runs only until they have tested each property.
   const runs =
@@ -64,10 +71,10 @@ async function continueRuns(state: CheckState): Promise<void> {
   state.announce('liveness in runs', { done, total: round.runs })
   const result = await awaitJob(pool, pool.run({ type: 'lassos', target: state.wire, properties, request }), stop)
   if (!('answer' in result)) return
-  state.livenessRuns = round.runs
+  memoryOf(state).offeredRuns = round.runs
   for (const finding of result.answer.findings) {
     ledger.add(...factsOf(finding, untested.includes(finding.property), state))
-    state.addForcedOutcomes(finding)
+    state.noteForcedOutcomes(finding)
   }
 }
 
@@ -85,27 +92,28 @@ function factsOf(finding: LassoFinding, wasUntested: boolean, { target, ledger }
 }
 
 async function guideLiveness(state: CheckState): Promise<void> {
-  const { work, round, target } = state
+  const { round, target } = state
   const open = openLiveness(state)
   // Guided search repairs cycles by moving messages, which a machine lacks.
   if (!round.guided?.steps || open.length === 0 || !modelKind(target.protocol).hasNetwork) return
+  const { safety, output } = guidedMemoryOf(state)
   // A search for safety violations has already used the time of `fuzz`.
-  const timed = work.guided?.end === 'time' ? { ...round.guided, fuzzMs: undefined } : round.guided
+  const timed = output?.end === 'time' ? { ...round.guided, fuzzMs: undefined } : round.guided
   const steps = Math.ceil(timed.steps * (timed.isRequested ? 1 : (round.guidedLivenessShare ?? 1)))
   const plan = { ...timed, steps, furtherSteps: 0 }
-  const { safety, liveness } = state.guidedProgress
   const until = state
     .verdicts()
     .flatMap((each) => (open.includes(each.name) && state.isDecisive(each) ? each.name : []))
-  const searches = new GuidedSearches(state, { ...state.wire, properties: open }, { open, until }, plan, liveness)
-  work.guided = withEarlierWork(await searches.run(), work.guided && { ...work.guided, ...safety.totals })
+  const progress = memoryOf(state).guided
+  const searches = new GuidedSearches(state, { ...state.wire, properties: open }, { open, until }, plan, progress)
+  recordGuided(state, withEarlierWork(await searches.run(), output && { ...output, ...safety.totals }))
 }
 
-function unfinishedLiveness({ target, round, ledger, work }: CheckState): string[] {
+function unfinishedLiveness({ target, round, ledger, evidence }: CheckState): string[] {
   // `--states 0` turns liveness off, unless one run or a guided search is asked for, as by a command that repeats a finding.
   if (round.livenessStates.max === 0 && round.runs !== 1 && !round.guided?.isRequested) return []
   const isWanted = (name: string): boolean => !round.untilCaught || (target.caughtBy ?? name) === name
-  return (work.unfinishedLiveness ?? []).filter((name) => !ledger.hasWitness(name) && isWanted(name))
+  return (evidence.unfinishedLiveness ?? []).filter((name) => !ledger.hasWitness(name) && isWanted(name))
 }
 
 function openLiveness(state: CheckState): string[] {

@@ -8,23 +8,28 @@ import { budgetPerRun } from '../budgets.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
 import { isSafetySettled } from '../proof.js'
 import { isCaught } from '../target-outcome.js'
-import { BATCH_FINISH_MS, BATCH_RUNS, type BatchAttempt, runBatch } from './runs.js'
+import { phaseMemory } from './memory.js'
+import { BATCH_FINISH_MS, BATCH_RUNS, type BatchAttempt, runBatch, stuckRunsOf } from './runs.js'
 
 /** For each whole batch of the other runs, so that a shard's range of those determines its range of these. */
 const LATE_RUNS_PER_BATCH = BATCH_RUNS * budgetPerRun('lateRuns')
 
+/** `runs` counts the runs with late messages so far, so that the next round continues after them. */
+const memoryOf = phaseMemory(() => ({ runs: 0 }))
+
 export const sampleLateRuns: CheckPhase = {
   async run(state) {
-    const { round, runs, work, ledger, target, inputs } = state
+    const { round, runs, ledger, target, inputs } = state
     if (!round.hasLateRuns || runs.activity?.hasMessages !== true || !modelKind(target.protocol).hasNetwork) return
     const total = Math.floor(runs.runs / BATCH_RUNS) * LATE_RUNS_PER_BATCH
-    const due = total - work.lateRuns
-    if (due === 0 || isDecided(state) || isSafetySettled(state.outcome())) return
+    const memory = memoryOf(state)
+    const due = total - memory.runs
+    if (due === 0 || isDecided(state) || isSafetySettled(state.assessment())) return
     const { seed, depth, window } = round
     const open = target.properties.map(({ name }) => name).filter((name) => !ledger.hasWitness(name))
     const begin = (start: number) => {
       const count = LATE_RUNS_PER_BATCH
-      state.announce('runs with late messages', { done: work.lateRuns, total })
+      state.announce('runs with late messages', { done: memory.runs, total })
       return { count, batch: runBatch(state, { seed, start, count, depth, open, statesBelow: 0 }) }
     }
     const take = ({ start, value, error }: BatchAttempt): boolean => {
@@ -33,7 +38,7 @@ export const sampleLateRuns: CheckPhase = {
         ledger.add(errorFact(error, { source: 'run', origin: { run: start + (value?.runs ?? 0) } }))
       return error !== undefined || isDecided(state)
     }
-    const start = FIRST_LATE_RUN + Math.ceil(round.start / BATCH_RUNS) * LATE_RUNS_PER_BATCH + work.lateRuns
+    const start = FIRST_LATE_RUN + Math.ceil(round.start / BATCH_RUNS) * LATE_RUNS_PER_BATCH + memory.runs
     await consumeBatches({ start, runs: due, window, begin, take, finishMs: BATCH_FINISH_MS }, inputs.stop)
   },
 }
@@ -44,12 +49,14 @@ function isDecided(state: CheckState): boolean {
 }
 
 function record(state: CheckState, batch: BatchResult): void {
-  const { target, ledger, work, inputs, stuckRuns } = state
+  const { target, ledger, inputs } = state
+  const memory = memoryOf(state)
   const findings = new PropertyFindings(target.properties)
   findings.add(batch)
   ledger.add(...factsOfRuns(findings).filter(({ type }) => type !== 'sampled'))
-  stuckRuns.push(...(batch.stuckRuns ?? []))
-  work.lateRuns += batch.runs
+  stuckRunsOf(state).push(...(batch.stuckRuns ?? []))
+  memory.runs += batch.runs
+  state.note({ lateRuns: memory.runs })
   state.addFurtherBudgets(findings.activity?.budgets ?? [])
   inputs.onBatch?.(batch)
 }

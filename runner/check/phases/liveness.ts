@@ -40,7 +40,7 @@ export const searchLiveness: CheckPhase = {
 async function stateLimitOf(state: CheckState, open: readonly AnyProperty[]): Promise<number> {
   const { initial, shared = initial } = state.round.livenessStates
   if (shared >= initial || open.every((property) => skipReason(state, property) !== undefined)) return initial
-  const sized = state.work.searched?.requested ?? (await countStates(state))
+  const sized = state.evidence.searched?.requested ?? (await countStates(state))
   return sized?.isComplete && sized.states <= initial ? initial : shared
 }
 
@@ -88,15 +88,15 @@ function searchedLimit({ ledger }: CheckState, { name }: AnyProperty): number {
 }
 
 async function searchWithin(state: CheckState, properties: readonly AnyProperty[], states: number): Promise<void> {
-  const { target, ledger, work, round } = state
+  const { target, ledger, evidence, round } = state
   const open = properties.filter((property) => searchedLimit(state, property) < states)
   const outcome = await search(state, target, open, states)
   if (outcome !== undefined) {
     const { report } = outcome
     state.diagnostics.merge(report?.diagnostics)
-    work.livenessActivity = report?.activity ?? work.livenessActivity
+    evidence.livenessActivity = report?.activity ?? evidence.livenessActivity
     ledger.add(...outcome.target.properties.flatMap((property) => factsOf(property, outcome, states)))
-    for (const finding of report?.findings ?? []) state.addForcedOutcomes(finding)
+    for (const finding of report?.findings ?? []) state.noteForcedOutcomes(finding)
     if (report?.error !== undefined) throw searchErrorOf(report)
     if (report?.end === 'states') {
       await searchWithoutDelays(state, open, states)
@@ -104,7 +104,7 @@ async function searchWithin(state: CheckState, properties: readonly AnyProperty[
     }
   }
   const isDisabled = round.livenessStates.max === 0 && !toModel(target.protocol).hasConstraint
-  work.unfinishedLiveness = (target.notSampled ?? []).flatMap(({ name }) =>
+  evidence.unfinishedLiveness = (target.notSampled ?? []).flatMap(({ name }) =>
     isDisabled || ledger.about(name).searched?.end === 'states' ? name : [],
   )
 }
@@ -154,8 +154,8 @@ function factsOf(property: AnyProperty, outcome: ExhaustOutcome, limit: number):
  * still those of the configuration, so adding such a fault hides no violation.
  */
 async function searchWithoutDelays(state: CheckState, open: readonly AnyProperty[], states: number): Promise<void> {
-  const { target, ledger, work, plan } = state
-  if (states < DELAY_FREE_STATES_MIN || (!work.budgets?.partition && !work.budgets?.pause)) return
+  const { target, ledger, evidence, plan } = state
+  if (states < DELAY_FREE_STATES_MIN || (!evidence.budgets?.partition && !evidence.budgets?.pause)) return
   const wanted = open.filter((each) => !ledger.finding(each))
   const outcome = await search(state, target, wanted, states, {
     ...plan.faults,
@@ -170,7 +170,7 @@ async function searchWithoutDelays(state: CheckState, open: readonly AnyProperty
 
 /** The suite's smaller versions of the configuration are searched deeper within the same limit. Only confirmed violations carry over. */
 async function searchDeclared(state: CheckState, open: readonly AnyProperty[], states: number): Promise<void> {
-  const { target, ledger, work } = state
+  const { target, ledger } = state
   const { pool, stop } = state.inputs
   const { suite, protocol, config } = target
   const bug = suite.variants.find((variant) => variant.protocol === protocol)
@@ -187,7 +187,7 @@ async function searchDeclared(state: CheckState, open: readonly AnyProperty[], s
       const wire = { ...wireTarget(target, state.plan.faults), properties: [property] }
       const result = await awaitJob(pool, pool.run({ type: 'confirm', target: wire, trace }), stop)
       if ('answer' in result && result.answer) ledger.add(fact)
-      else work.unconfirmedLiveness = [...(work.unconfirmedLiveness ?? []), { property, config: exhaustive.name }]
+      else state.noteUnconfirmedLiveness({ property, config: exhaustive.name })
     }
   }
 }

@@ -8,7 +8,7 @@ export const shortenExtraRound: CheckPhase = {
   async run(state) {
     const { guided, isLast } = state.round
     if (state.lemmaRound === state.rounds && !breaksContract(state.verdicts())) return
-    if (!isBeyondQuick(state) || isLast || guided?.isRequested || !hasAnswer(state, state.outcome())) return
+    if (!isBeyondQuick(state) || isLast || guided?.isRequested || !hasAnswer(state, state.assessment())) return
     state.round = { ...state.round, hasLateRuns: false, guided: guided && { ...guided, steps: 0 } }
   },
 }

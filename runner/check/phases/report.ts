@@ -24,7 +24,7 @@ export function earlyReporter(state: CheckState): { observe(): void; finish(): P
       await Promise.all(properties.map((property) => shrinkFinding(state, property, 1)))
       const traces = properties.flatMap((each) => ledger.finding(each)?.trace ?? [])
       const counterexamples = new Map(traces.map((trace) => [trace.property.name, trace]))
-      const { saved } = state.work
+      const { saved } = state.outcome()
       await onViolations({ target, properties, counterexamples, isPartial, ...(saved && { saved }) })
     })
     reported.catch(() => {}) // it is awaited after the last batch

@@ -13,6 +13,7 @@ import { BAIL } from '../bail.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
 import type { SamplingPlan } from '../sampling-plan.js'
 import { findBudgets } from './fault-budgets.js'
+import { phaseMemory } from './memory.js'
 import { earlyReporter } from './report.js'
 
 export const BATCH_RUNS = 500
@@ -23,19 +24,25 @@ const BATCH_RUNS_OVERVIEW = 50
 /** Time for a batch to finish its current run after a stop. */
 export const BATCH_FINISH_MS = 1_000
 
+/**
+ * The runs that violate a liveness property by getting stuck, including those with late messages. They wait here until `lassos.ts`
+ * adds them to the ledger, because the liveness search comes before that, and may find a shorter counterexample.
+ */
+export const stuckRunsOf = phaseMemory((): NonNullable<BatchResult['stuckRuns']>[number][] => [])
+
 export const sampleRuns: CheckPhase = {
   // Even without runs, the report states the fault budgets.
   isMandatory: true,
   async run(state) {
-    const { work, round, ledger, target } = state
+    const { evidence, round, ledger, target } = state
     // Even if the runs are finished, the searches of this round are not.
     const stoppedBefore = round.isFirst ? undefined : state.inputs.stop.reason()
-    const setUp = work.budgets === undefined && findBudgets(state)
+    const setUp = evidence.budgets === undefined && findBudgets(state)
     // Otherwise a second worker would load the model, and keep it in memory.
     if (round.window === 1) await setUp
     const reason = (await runBatches(state, isSearchOver(state) ? 0 : round.runs)) ?? stoppedBefore
     await setUp
-    work.interrupted = state.isAnswered && state.runs.runs > 0 ? BAIL.reason : reason
+    evidence.interrupted = state.isAnswered && state.runs.runs > 0 ? BAIL.reason : reason
     if (reason !== undefined)
       for (const { name } of target.properties) ledger.add({ type: 'stop', property: name, by: 'limit', reason })
   },
@@ -74,8 +81,8 @@ export const lacksRuns = (state: CheckState): boolean =>
  */
 export function searchesAssertions(state: CheckState): boolean {
   const { suite, protocol, config } = state.target
-  if (!promisesNoSafety(state) || isShipped(protocol) || state.work.searched?.requested.isComplete) return false
-  return state.work.checked.length === propertiesFor(suite, config).length
+  if (!promisesNoSafety(state) || isShipped(protocol) || state.evidence.searched?.requested.isComplete) return false
+  return state.evidence.checked.length === propertiesFor(suite, config).length
 }
 
 /** The end of the batch that starts at `next`. It does not depend on the first run of a shard, whose batches a merge reuses. */
@@ -92,7 +99,8 @@ async function runBatches(state: CheckState, total: number): Promise<string | un
   const { target, round: plan, ledger, runs: findings, inputs } = state
   const { seed, depth, untilCaught, window } = plan
   const record = () => ledger.add(...factsOfRuns(findings, modelKind(target.protocol).terms))
-  state.work.stepsMax = target.caughtBy === null ? plan.stepsMax : undefined
+  const stepsMax = target.caughtBy === null ? plan.stepsMax : undefined
+  state.note({ stepsMax })
   // The step limit does not apply while one of these lacks its witness, or a pass would be vacuous.
   const awaited = target.properties
     .filter((property) => isReachability(property) || expected(target, property) === 'refuted')
@@ -106,7 +114,7 @@ async function runBatches(state: CheckState, total: number): Promise<string | un
   const isDone = (open = openNames()): boolean =>
     (open.length === 0 && !lacksRuns(state) && !searchesAssertions(state)) ||
     bailing.some((name) => findings.of(name).run !== undefined) ||
-    (findings.steps >= (state.work.stepsMax ?? Infinity) && !open.some(isAwaited)) ||
+    (findings.steps >= (stepsMax ?? Infinity) && !open.some(isAwaited)) ||
     (untilCaught && target.caughtBy !== null && !open.includes(target.caughtBy))
   record()
   if (!needsSampling(state) || (findings.runs > 0 && isDone())) return undefined
@@ -125,7 +133,7 @@ async function runBatches(state: CheckState, total: number): Promise<string | un
     hasGap ||= value?.isStopped === true
     if (value !== undefined) {
       findings.add(value)
-      state.stuckRuns.push(...(value.stuckRuns ?? []))
+      stuckRunsOf(state).push(...(value.stuckRuns ?? []))
       state.diagnostics.merge(value.diagnostics)
       record()
       inputs.onBatch?.(value)

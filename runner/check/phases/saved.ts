@@ -3,15 +3,17 @@ import { errorFact } from '../../../explore/verdicts/ledger/index.js'
 import type { CheckPhase } from '../check-state.js'
 
 export const addSavedFailures: CheckPhase = {
-  run({ inputs, ledger, work, unsupported }) {
+  run(state) {
+    const { inputs, ledger, unsupported } = state
     const reruns = inputs.reruns?.filter((each) => !unsupported.some(({ property }) => property.name === each.property))
     if (reruns === undefined) return
-    work.saved = reruns.map(({ file, property, status, reason }) => ({
+    const saved = reruns.map(({ file, property, status, reason }) => ({
       file,
       property,
       status,
       ...(reason !== undefined && { reason }),
     }))
+    state.note({ saved })
     for (const { property, trace, path, error, threw } of reruns) {
       // The report names the first file of a property.
       if (trace !== undefined && !ledger.hasWitness(property))

@@ -9,10 +9,15 @@ import { promisedProperties } from './runs.js'
 
 export const proveSmallerScopes: CheckPhase = {
   async run(state) {
-    const { target, round, work, wire, ledger } = state
+    const { target, round, evidence, wire, ledger } = state
     const { pool, stop } = state.inputs
     const { scopeStates: states = 0 } = round
-    if (!round.isLast || states === 0 || work.searched?.requested.isComplete !== false || stop.reason() !== undefined)
+    if (
+      !round.isLast ||
+      states === 0 ||
+      evidence.searched?.requested.isComplete !== false ||
+      stop.reason() !== undefined
+    )
       return
     if (target.caughtBy !== null || !modelKind(target.protocol).hasFaults || breaksContract(state.verdicts())) return
     const passedAmong = (properties: readonly AnyProperty[]): string[] =>
@@ -25,7 +30,7 @@ export const proveSmallerScopes: CheckPhase = {
     const result = await awaitJob(pool, job, stop, SHRINK_GRACE)
     if ('lost' in result) return
     const { facts, ...scopes } = result.answer
-    work.scopes = scopes
+    state.note({ scopes })
     ledger.add(...facts)
   },
 }

@@ -7,16 +7,20 @@ import { type AnyScript, scriptsFor } from '../../../properties/internal.js'
 import { continueInPool, followInPool, type ScriptContext, type ScriptPlan } from '../../scripts/index.js'
 import { breaksContract } from '../bail.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
+import { phaseMemory } from './memory.js'
+
+/** `steps` is the budget of the last search from each script. It is undefined before the scripts are followed. */
+const memoryOf = phaseMemory((): { steps?: number } => ({}))
 
 export const followScripts: CheckPhase = {
   async run(state) {
-    const { target, plan, round, work, ledger } = state
+    const { target, plan, round, evidence, ledger } = state
     if (plan.scripts === undefined) return
-    const isLastTurn = round.isLast && plan.quick === undefined && !work.isCutByOtherConfig
+    const isLastTurn = round.isLast && plan.quick === undefined && !evidence.isCutByOtherConfig
     const steps = plan.scripts.steps[isLastTurn ? 'last' : 'first']
-    const isRepeat = state.scriptSteps !== undefined
-    if (isRepeat && (steps <= state.scriptSteps! || breaksContract(state.verdicts()))) return
-    state.scriptSteps = steps
+    const memory = memoryOf(state)
+    if (memory.steps !== undefined && (steps <= memory.steps || breaksContract(state.verdicts()))) return
+    memory.steps = steps
     for (const script of scriptsFor(target.suite, target.config)) {
       const isNeeded = target.scripts?.includes(script) || openProperties(state).length > 0
       if (isNeeded && ledger.about(script.name).script === undefined) await follow(state, script, plan.scripts)

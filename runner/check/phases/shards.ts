@@ -11,10 +11,12 @@ import type { TargetOutcome } from '../target-outcome.js'
 
 export const addShardFindings: CheckPhase = {
   isMandatory: true,
-  run({ inputs: { shardFindings: findings }, target, ledger, work }) {
+  run(state) {
+    const { target, ledger } = state
+    const findings = state.inputs.shardFindings
     if (findings === undefined) return
     const name = `${target.name} ${configName(target)}`
-    work.seconds += findings.seconds
+    state.noteSeconds(findings.seconds)
     if (findings.error !== undefined && ledger.error === undefined)
       warn(`a shard met an error in ${name} that the unsharded check does not reach: ${findings.error}`)
     const adopted = adoptedComparisons(findings, ledger)

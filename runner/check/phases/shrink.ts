@@ -1,4 +1,13 @@
-/** Shrinks the runs that the other phases found, unless the report will not show them. */
+/**
+ * Turns the runs that other phases found into short traces, unless the report will not show them.
+ *
+ * It reads the witnesses and stalls in the ledger that have no trace yet, and the verdicts, which decide what a report
+ * shows. It adds each of those facts again, now with its trace, or the error that shrinking met.
+ *
+ * It runs beside the bounded search, and again after each later group of searches. `reportViolations` follows each
+ * time, so that a counterexample is printed without waiting for the more expensive searches. It also runs after an
+ * error, since what was found before is still reported.
+ */
 
 import { errorFact, type StallFact, type WitnessFact } from '../../../explore/verdicts/ledger/index.js'
 import {
@@ -20,6 +29,10 @@ import { hasUnexpectedViolation } from '../bail.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
 import { urgentViolations } from '../early-violations.js'
 import type { CheckedProperty } from '../result.js'
+import { phaseMemory } from './memory.js'
+
+/** The shrinking that has started, by property and run. `report.ts` starts some while the runs continue, and none is done twice. */
+const shrinkingOf = phaseMemory(() => new Map<string, Promise<void>>())
 
 export const shrinkFindings = (isShrunk = (_property: string): boolean => true): CheckPhase => ({
   isMandatory: true,
@@ -36,10 +49,11 @@ export function unshrunkFindings(state: CheckState): CheckedProperty[] {
   const { target, plan, ledger } = state
   const verdicts = state.verdicts()
   const found = verdicts.filter((each) => ledger.finding(each) !== undefined)
-  // Expected violations are shrunk last, since `--bail` may end the check before their report.
+  // Expected violations are shrunk only at the end, because `--bail` may end the check before they are reported.
   const isFinal = state.round.isLast || (state.isClosing && !state.isAnswered)
   const urgent = urgentViolations(target, plan, verdicts)
-  // A run that refutes a level also refutes the stronger ones.
+  // A run that refutes a level of isolation or consistency also refutes the stronger ones, so an overview shows only
+  // one.
   const implied = levelsAmong(verdicts)
     .filter((level) => found.includes(level) && level.run !== undefined && level.expected === 'refuted')
     .slice(1)
@@ -52,10 +66,15 @@ export function unshrunkFindings(state: CheckState): CheckedProperty[] {
   return found.filter((each) => isShown(each) && ledger.finding(each)!.trace === undefined)
 }
 
-/** Those that fail earlier in a run come first: their counterexamples are shorter, and closer to the cause. */
+/**
+ * The properties that can fail earlier in a run come first: their counterexamples are shorter, and closer to the cause.
+ */
 const SHORTEST_FIRST: readonly JudgedOn[] = ['steps', 'states', 'histories', 'quiescent-states']
 
-/** Where a report draws one counterexample and `--bail` ends it there, the other violations of that run are only named. */
+/**
+ * Whether the violation needs no trace. With `--bail`, a report that shows each property once draws only one
+ * counterexample, and merely names the other violated properties.
+ */
 function isLeftOutByBail(state: CheckState, { name }: CheckedProperty): boolean {
   if (!state.plan.bail || !state.inputs.showsPropertyOnce) return false
   const violated = state.verdicts().filter((each) => isSafety(each) && hasUnexpectedViolation([each]))
@@ -65,14 +84,17 @@ function isLeftOutByBail(state: CheckState, { name }: CheckedProperty): boolean 
   return others.some((each) => each.name === name)
 }
 
-/** Shrinks each run once. It yields no trace if it runs out of memory or time before its first result. */
+/**
+ * Shrinks the run that decided the property, unless that has already begun. The fact gets no trace if the job runs out
+ * of memory or time before its first result.
+ */
 export function shrinkFinding(state: CheckState, property: CheckedProperty, workers: number): Promise<void> {
   const fact = state.ledger.finding(property)!
   if (isLeftOutByBail(state, property)) return Promise.resolve()
   const key = JSON.stringify([fact.property, fact.type, fact.source, fact.origin])
-  if (fact.trace === undefined && !state.shrinking.has(key))
-    state.shrinking.set(key, shrink(state, fact, property, workers))
-  return state.shrinking.get(key) ?? Promise.resolve()
+  const shrinking = shrinkingOf(state)
+  if (fact.trace === undefined && !shrinking.has(key)) shrinking.set(key, shrink(state, fact, property, workers))
+  return shrinking.get(key) ?? Promise.resolve()
 }
 
 async function shrink(

@@ -1,4 +1,5 @@
 /** Replays the runs that showed a target's expected results in an earlier check, so that no search has to find them again. */
+import type { WitnessFact } from '../../../explore/verdicts/ledger/index.js'
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { needsComparison } from '../../counterexamples/inherited.js'
@@ -7,12 +8,16 @@ import { optionalPart } from '../../platform/optional-part.js'
 import { awaitJob } from '../../workers/deadline.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
 import { addWitnesses, readWitnesses } from '../saved-failures/witness-files.js'
+import { phaseMemory } from './memory.js'
 import { promisedProperties } from './runs.js'
 
+/** The unexpected violations in stored runs. They wait here until `addStoredViolations` adds them to the ledger. */
+const pendingViolationsOf = phaseMemory((): WitnessFact[] => [])
+
 /** With real code, a replay costs about as much as finding the run. */
-function awaitedProperties({ inputs, target, work }: CheckState): AnyProperty[] {
+function awaitedProperties({ inputs, target, evidence }: CheckState): AnyProperty[] {
   if (!inputs.storesWitnesses || target.protocol.definition.runtime !== undefined) return []
-  return work.checked.filter((property) =>
+  return evidence.checked.filter((property) =>
     isReachability(property)
       ? target.caughtBy === null && expected(target, property) !== 'refuted'
       : expected(target, property) === 'refuted',
@@ -34,7 +39,7 @@ export const replayWitnesses: CheckPhase = {
       .catch(() => undefined)
     const result = await awaitJob(pool, job, stop)
     for (const fact of 'answer' in result ? (result.answer?.facts ?? []) : []) {
-      if (promised.includes(fact.property)) state.storedViolations.push(fact)
+      if (promised.includes(fact.property)) pendingViolationsOf(state).push(fact)
       else state.ledger.add(fact)
     }
   },
@@ -43,8 +48,9 @@ export const replayWitnesses: CheckPhase = {
 /** They come after the first runs, so that a bug that those find has the same report with and without stored runs. */
 export const addStoredViolations: CheckPhase = {
   isMandatory: true,
-  run({ ledger, storedViolations }) {
-    ledger.add(...storedViolations.splice(0).filter(({ property }) => !ledger.hasWitness(property)))
+  run(state) {
+    const pending = pendingViolationsOf(state).splice(0)
+    state.ledger.add(...pending.filter(({ property }) => !state.ledger.hasWitness(property)))
   },
 }
 

@@ -12,7 +12,7 @@ export const examineUncaughtBug: CheckPhase = {
   async run(state) {
     const { target, wire, ledger, inputs } = state
     const { caughtBy } = target
-    if (caughtBy === null || !isHarmlessBug(state.outcome())) return
+    if (caughtBy === null || !isHarmlessBug(state.assessment())) return
     const properties = propertiesFor(target.suite, target.config)
       .filter(isSafety)
       .filter((each) => each.name === caughtBy || (!each.lemma && expectationAt(target, each).type === 'holds'))

@@ -11,14 +11,14 @@ import { unexercisedBy } from '../unexercised.js'
 export const listUnexercised: CheckPhase = {
   isMandatory: true,
   run(state) {
-    const { work, ledger, unsupported } = state
-    if (ledger.error === undefined && work.budgets !== undefined) {
+    const { target, evidence, ledger, unsupported } = state
+    if (ledger.error === undefined && evidence.budgets !== undefined) {
       const { checked, unexercised } = unexercisedSoFar(state)
-      work.checked = work.checked.filter(({ name }) => checked.some((each) => each.name === name))
-      work.unexercised = unexercised
+      evidence.checked = evidence.checked.filter(({ name }) => checked.some((each) => each.name === name))
+      state.note({ unexercised })
       ledger.add(...factsOfUnexercised(checked, unexercised))
     } else if (unsupported.length > 0)
-      work.unexercised = unsupportedProperties(work.target.suite, unsupported, state.outcome().properties)
+      state.note({ unexercised: unsupportedProperties(target.suite, unsupported, state.assessment().properties) })
   },
 }
 
@@ -28,23 +28,26 @@ export function withdrawsPass(state: CheckState): boolean {
 }
 
 function unexercisedSoFar(state: CheckState) {
-  const { work, ledger, runs, unsupported, plan } = state
-  const outcome = state.outcome()
+  const { evidence, ledger, runs, unsupported, plan } = state
+  const assessment = state.assessment()
   // Only searches of the configuration itself count: a restriction has other operations and budgets.
-  const activity = mergeActivities([runs.activity, work.livenessActivity, work.searched?.requested.activity])
+  const activity = mergeActivities([runs.activity, evidence.livenessActivity, evidence.searched?.requested.activity])
   // A counterexample may come from a phase that records nothing else, such as a saved failure.
-  const violations = [...outcome.counterexamples.values()].filter(({ property }) => !isScript(property))
+  const violations = [...assessment.counterexamples.values()].filter(({ property }) => !isScript(property))
   const events = violations.flatMap(({ steps }) => steps.map(({ event }) => event))
-  const further = [...(work.furtherBudgets ?? []), ...events.flatMap((event) => eventDefinitionOf(event)?.spends ?? [])]
-  return unexercisedBy({ ...outcome, unsupported }, plan.faults, {
+  const further = [
+    ...(evidence.furtherBudgets ?? []),
+    ...events.flatMap((event) => eventDefinitionOf(event)?.spends ?? []),
+  ]
+  return unexercisedBy({ ...assessment, unsupported }, plan.faults, {
     activity: activity && {
       ...activity,
       budgets: [...new Set([...activity.budgets, ...further])],
       hasMessages: activity.hasMessages || events.some(isMessageEvent),
     },
-    facts: outcome.diagnostics?.facts,
-    isComplete: work.checked.some(({ name }) => ledger.about(name).searched?.end === 'complete'),
+    facts: assessment.diagnostics?.facts,
+    isComplete: evidence.checked.some(({ name }) => ledger.about(name).searched?.end === 'complete'),
     runs: runs.runs,
-    truncatedRuns: outcome.coverage?.ends.depth ?? 0,
+    truncatedRuns: assessment.coverage?.ends.depth ?? 0,
   })
 }
