@@ -20,7 +20,7 @@ export async function withBackgroundBudgets(
   const startCost = startCosts?.get(target.config) ?? usualCost
   if (plan.defaults === undefined) return plan
   if (!adaptsBudgets) return scaleToStart(plan, startCost, runCosts?.get(target.config))
-  // The first batch reports the same error.
+  // An error is ignored here, because the first batch meets it again, and reports it.
   const job = pool.run({ type: 'cost', target: wireTarget(target, plan.faults, plan.scheduler) }).catch(() => 1)
   const result = await awaitJob(pool, job, stop)
   const cost = 'answer' in result ? result.answer : 1

@@ -20,7 +20,10 @@ export const BAIL = {
 export const hasUnexpectedViolation = (properties: readonly PropertyVerdict[]): boolean =>
   properties.some((each) => each.verdict === 'invalid' && each.expected === 'holds' && !isScript(each))
 
-/** Without `--bail`, only this makes further searches pointless. After a violated lemma, the contract is still open. */
+/**
+ * Whether a property other than a lemma is unexpectedly violated. Without `--bail`, only that makes further searches
+ * pointless: after a violated lemma, the user still needs to know whether the contract holds.
+ */
 export const breaksContract = (properties: readonly PropertyVerdict[]): boolean =>
   hasUnexpectedViolation(properties.filter(({ lemma }) => !lemma))
 

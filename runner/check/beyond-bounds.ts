@@ -43,7 +43,7 @@ export async function checkBeyondBounds(
   const { target, properties } = outcome
   const raised = raisedBounds(outcome)
   const { firstRound } = plan
-  // Only a check that ends at its proof has budget to spare.
+  // With `--runs`, a check spends its whole budget even after a proof, so it has none to spare for this.
   if (!plan.endsEarly || firstRound === undefined || Object.keys(raised).length === 0) return outcome
   if (stop.reason() !== undefined) return outcome
   const proved = properties.flatMap((each) =>

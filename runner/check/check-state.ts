@@ -105,7 +105,10 @@ export class CheckState implements PhaseContext {
     this.evidence.checked = allProperties(target)
   }
 
-  /** Only `--bail` ends a check before its budgets are spent. */
+  /**
+   * Whether `--bail` has its violation, so that the phases which only search are skipped. It is always false without
+   * `--bail`.
+   */
   get isAnswered(): boolean {
     if (this.plan.bail !== true) return false
     const failsAgain = this.ledger.about(ASSERTIONS_HOLD).witness?.source === 'saved'
@@ -117,14 +120,17 @@ export class CheckState implements PhaseContext {
     return expected === 'holds' && (!lemma || this.plan.bail === true)
   }
 
-  /** The verdicts so far, with the expectations as declared. */
+  /**
+   * The verdicts so far, with the expectations as the suite declares them. Unlike `assessment`, this ignores the
+   * comparisons with the base, and leaves out scripts and failed assertions.
+   */
   verdicts(properties: readonly AnyProperty[] = this.evidence.checked): LedgerVerdict[] {
     return properties.map((property) =>
       withoutExcusedThrow(this.target, this.ledger.verdict(property, expected(this.target, property))),
     )
   }
 
-  /** Reports the work that begins or goes on. */
+  /** Tells the progress display which work begins or goes on. */
   announce(name: string, extent?: { readonly done: number; readonly total: number }): void {
     reportPhase({
       target: `${this.target.name} (${configName(this.target)})`,

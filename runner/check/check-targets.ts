@@ -66,7 +66,8 @@ export async function checkTargets(
       return addAdvice(pool, withCode, plan.faults, stop, hasAdvice, recheckBudgetOf(plan))
     }
     const queue = new ViolationQueue(plan, advise)
-    // Waiting for its turn makes the answer independent of the number of workers.
+    // Targets run concurrently. Each asks only once the earlier ones have finished the round, so that the answer does
+    // not depend on the number of workers.
     const isFoundElsewhere = (property: string): Promise<boolean> =>
       queue
         .awaitTurn()
@@ -81,7 +82,9 @@ export async function checkTargets(
       isFoundElsewhere,
       claimLemmaRound,
       showsPropertyOnce: checkPlan.isTextOnly === true && listed.includes(target),
-      // A stored run yields no trace. The catalogue is not being edited, and a merge must repeat the jobs of its shards.
+      // A stored run yields no trace, so it is used only if the report draws no expected violation. The overview stores
+      // none, because nobody is editing the catalogue, and a merge uses none, because it must repeat the jobs of its
+      // shards.
       storesWitnesses: usesDatabase && plan.expectationsOnly === true && !checkPlan.isOverview && !shardFindings,
       ...{ pool, target, stop, reruns: saved.get(target), shardFindings: shardFindings?.get(position) },
       onBatch: progress.addBatch,
@@ -92,7 +95,7 @@ export async function checkTargets(
     let own: SamplingPlan | undefined
     const nextRound = async (share = plan, hasModelFailed = false): Promise<RoundResult> => {
       own ??= await withBackgroundBudgets(pool, target, plan, stop)
-      // Scaled budgets do not grow with the target's share.
+      // A target whose budgets were scaled to the cost of its simulation keeps them, even if its share grows.
       const budgets = check !== undefined && own === plan ? share : own
       check ??= new TargetCheck({ ...inputs, plan: budgets })
       const result = await check.nextRound(budgets, hasModelFailed)
@@ -173,7 +176,10 @@ function redivideBudgets({ groups }: CheckPlan, entries: readonly Entry[]): void
   }
 }
 
-/** The user's next step is to fix the model, which outdates whatever more work on its other configurations would show. */
+/**
+ * Marks the configurations whose model has broken its contract in another configuration. They get less work, because
+ * the user will change the model next, and their results will then be out of date.
+ */
 function markFailedModels({ groups }: CheckPlan, entries: readonly Entry[]): void {
   for (const { targets } of groups) {
     const configs = entries.filter(({ target }) => target.caughtBy === null && targets.includes(target))

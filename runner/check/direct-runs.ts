@@ -19,7 +19,7 @@ declare module '../workers/messages.js' {
   }
 }
 
-/** Shipped code needs none, also in a copy. */
+/** Only the user's own code needs direct runs. A shipped model needs none, and neither does an unedited copy of one. */
 export const needsDirectRuns = (target: Target): boolean =>
   hasOwnCode(target.protocol, allProperties(target)) && !isUntouchedCopy(target.suite, target.reference.file)
 

@@ -11,21 +11,30 @@ import { isUnprovedPass } from './proof.js'
 import type { CheckedProperty } from './result.js'
 import { summariseTarget, type TargetAssessment } from './target-outcome.js'
 
-/** With `--bail`, a probe precedes the quick round. */
+/**
+ * Whether a quick check has gone on past its quick round. That is the first round, or the second with `--bail`, which
+ * begins with a probe of a few runs.
+ */
 export const isBeyondQuick = ({ plan, rounds }: CheckState): boolean =>
   plan.quick !== undefined && rounds > (plan.bail ? 2 : 1)
 
-/** The first round of `--bail` is only a probe. A missing witness, or a fault that never occurred, may still come with more work. */
+/**
+ * Whether the target has a result that it could end with. It has none while more work may still supply a missing
+ * witness, or a fault that has never occurred. Nor has it one after the first round of `--bail`, which is only a probe
+ * of a few runs.
+ */
 export function hasAnswer(state: CheckState, assessment: TargetAssessment): boolean {
   if (state.plan.bail && state.round.isFirst) return false
   const { target } = assessment
   // A script has its whole budget in the first round, so more rounds cannot help it.
   const properties = assessment.properties.filter((each) => !isScript(each) || each.name === target.caughtBy)
   if (state.plan.bail ? hasUnexpectedViolation(properties) : breaksContract(properties)) return true
-  // Further rounds do not repeat a comparison with the base.
+  // A comparison with the base that ended as `unknown` is not repeated in further rounds, so they cannot improve the
+  // result.
   if (properties.some(({ inherited }) => inherited?.status === 'unknown')) return true
   if (isHarmlessBug(assessment)) return false
-  // The others get the same work as if the violated lemmas were waived.
+  // Violated lemmas, and those that this design never tests, are left out below. The other properties then get the same
+  // work as if those lemmas were waived.
   const remarks = outgrownLemmas(target.suite, properties).flatMap(({ names }) => names)
   const isUntestable = ({ name, cause }: CheckedProperty): boolean => cause === 'vacuous' && remarks.includes(name)
   const others = properties.filter((each) => !hasUnexpectedViolation([each]) && !isUntestable(each))
@@ -34,7 +43,10 @@ export function hasAnswer(state: CheckState, assessment: TargetAssessment): bool
   return asExpected === true && verdict !== 'unknown' && !lacksRuns(state) && !withdrawsPass(state)
 }
 
-/** A violated lemma is often the first sign of a bug that needs a few more steps. `--bail` ends at the lemma. */
+/**
+ * Whether a quick check should add a round to look for a violation of the contract. A violated lemma is often the first
+ * sign of a bug that needs a few more steps. With `--bail` there is no such round, since the check ends at the lemma.
+ */
 export function deservesLemmaRound({ plan, lemmaRound }: CheckState, assessment: TargetAssessment): boolean {
   const { target, properties } = assessment
   if (plan.bail || lemmaRound !== undefined || target.caughtBy !== null || breaksContract(properties)) return false

@@ -90,7 +90,8 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
     ...(isCutByViolation(outcome) && { endedByViolation: true }),
     // `steps` is a soft limit: no batch starts after it is reached.
     bounds: {
-      // A share grows when other configurations are proved.
+      // A target may have made more runs than were planned, because its share grows when other configurations are
+      // proved.
       runs: Math.max(
         outcome.hasEndedQuickly || outcome.isCutByOtherConfig ? 0 : plannedRuns(target, context),
         outcome.runs,

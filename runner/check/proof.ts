@@ -50,7 +50,10 @@ export function areAllProved<Verdict extends PropertyVerdict>(
 const restsOnAssumption = ({ protocol }: Target, declarations: readonly ReductionDeclaration[] = []): boolean =>
   !isShipped(protocol) && declarations.some(({ status }) => status === 'assumed')
 
-/** Whether no further run could change the verdict of a property other than liveness. None changes that of a script. */
+/**
+ * Whether further runs could change no verdict, apart from those of liveness. Scripts are ignored, since random runs
+ * never judge them.
+ */
 export function isSafetySettled({ target, searched, properties, ledger }: TargetAssessment): boolean {
   const isTrusted = !restsOnAssumption(target, searched?.requested.declarations)
   const isProved = (each: PropertyVerdict): boolean =>

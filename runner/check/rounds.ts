@@ -87,7 +87,8 @@ export class RoundSchedule {
       return whole[phase] <= ROUNDING_FACTOR * scaled ? whole[phase] : Math.max(scaled, quick)
     }
     const limits = { runs: limitOf('runs'), states: limitOf('states'), guidedSteps: limitOf('guidedSteps') }
-    // So short a first turn is not worth the memory of pausing it.
+    // A guided search stays in memory while it waits for the next round. A very short first turn is not worth that, so
+    // it is put off.
     const isShortTurn = limits.guidedSteps < Math.min(whole.guidedSteps, FIRST_ROUND.guidedSteps)
     if (plan.guided?.isShared && plan.quick === undefined && isShortTurn) limits.guidedSteps = earlier.guidedSteps
     // Beyond the second round, the searches find more for their cost than further runs do, and may end in a proof.
@@ -96,7 +97,8 @@ export class RoundSchedule {
       limits.runs = Math.max(earlier.runs, Math.min(limits.runs, (scale * firstRound.runs) / ROUND_GROWTH))
     const isLast =
       limits.runs >= whole.runs && limits.states === whole.states && limits.guidedSteps === whole.guidedSteps
-    // The whole search would be repeated for the little that its share has grown, or may still grow.
+    // A breadth-first search starts again from nothing. It is not repeated if its limit has grown only a little, or if
+    // the target's share may grow again before the last round.
     const gainsLittle = limits.states < ROUNDING_FACTOR * earlier.states || (!isLast && limits.states === whole.states)
     if (plan.sharesSearch && scale > 1 && gainsLittle) limits.states = earlier.states
     this.#earlier = limits

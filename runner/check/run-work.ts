@@ -6,14 +6,15 @@ import type { SamplingPlan } from './sampling-plan.js'
 const STEPS_PER_RUN = 30
 const ROUNDING_RUNS = 100
 
-/** Lowers the runs of a plan by the length of those that were made. */
+/** Lowers the number of runs in a plan, in proportion to the average length of the runs that have been made. */
 export function withRunsByWork(
   plan: SamplingPlan,
   made: { readonly runs: number; readonly steps: number },
 ): SamplingPlan {
   if (plan.runsMin === undefined || made.steps <= STEPS_PER_RUN * made.runs) return plan
   const affordable = (plan.runs * STEPS_PER_RUN * made.runs) / made.steps
-  // A merge finds only whole batches in the logs of later shards.
+  // Larger numbers are rounded to whole batches, because the shards after the first have logged only whole batches for
+  // a merge to reuse.
   const unit = affordable > BATCH_RUNS ? BATCH_RUNS : ROUNDING_RUNS
   return { ...plan, runs: Math.min(plan.runs, Math.max(plan.runsMin, made.runs, unit * Math.round(affordable / unit))) }
 }

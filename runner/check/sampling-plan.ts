@@ -63,7 +63,10 @@ export interface SamplingPlan {
   readonly firstRound: RoundLimits | undefined
   /** Replaces the limits of the first round, after which a target ends unless its result would be unknown. */
   readonly quick?: RoundLimits | undefined
-  /** Present for a small share, in which long runs count as several. At least this many are made. */
+  /**
+   * Present if the target has so small a share that a long run counts as several. It is the number of runs that are
+   * made in any case.
+   */
   readonly runsMin?: number | undefined
   /** Whether a flag gave the state limits. */
   readonly hasGivenStates?: boolean
@@ -84,26 +87,42 @@ const OVERVIEW_STEPS_MIN = 2_000
 const OVERVIEW_UNPROVED_STATES = 25
 /** Only a search proves liveness, so a small number of runs must not starve it. */
 const LIVENESS_STATES_MIN = 5_000
-/** For a configuration that shares its budget and is too large for a proof. Its runs reach much deeper. */
+/**
+ * The liveness states of a configuration that shares its budget and is too large for a proof. They are few, because its
+ * runs reach much deeper than a search would.
+ */
 const SHARED_LIVENESS_STATES = 500
-/** A search of this size probes the ends of as many runs as a quick check makes. */
+/**
+ * The same for a quick check, or a narrow configuration. An unfinished search also tests progress from the ends of some
+ * random runs, in proportion to its states, and this size gives it as many runs as a quick check makes.
+ */
 const QUICK_LIVENESS_STATES = 250
-/** A smaller share would prove hardly any scope. */
+/** Smaller scopes are skipped if their share is below this many states, which would prove hardly any of them. */
 const SCOPE_STATES_MIN = 25_000
 const SHARED_GUIDED_LIVENESS = 0.2
 
 /** The configurations of a file share the default runs of this many, and each gets at least a twentieth of one's. */
 const SHARED_BUDGETS = 2
 const SHARE_MIN = 1 / 20
-/** Narrow configurations repeat their runs sooner than a general one, so beside one they get fewer, and the file needs fewer. */
+/**
+ * If a file has a general configuration, its configurations share `budgets` times the default runs, and a general one
+ * gets `weight` times the share of a narrow one. A narrow configuration has fewer different runs, so it gains less from
+ * more.
+ */
 const WITH_GENERAL = { budgets: 1.2, weight: 4 }
-/** A smaller share counts the work of its runs, and has too few states for a restriction to get deeper than they do. */
+/**
+ * In a share below this fraction, a long run counts as several (see `run-work.ts`). Such a share also has too few
+ * states for a restriction to get deeper than the runs do.
+ */
 const LARGE_SHARE_MIN = 0.5
 /** A general configuration keeps enough runs to get some with late messages. */
 const RUNS_MIN = { general: 500, narrow: 200 }
-/** In a network that repeats, each new state is tried with every message ever sent, and in a general configuration most states are new. */
+/**
+ * Divides the share of a sampled configuration whose network repeats messages. Its steps cost more, because each new
+ * state is tried with every message ever sent, and most of its states are new.
+ */
 const REPEATING_COST = 4
-/** With fewer runs, the user has asked for a short check. */
+/** Runs with late messages are made only from this many runs on. With fewer, the user has asked for a short check. */
 const LATE_RUNS_FROM = 2_000
 /** With at most this many runs, the user has asked for a short check, which rounds would not shorten. */
 const ONE_ROUND_RUNS_MAX = 1_000
@@ -194,7 +213,10 @@ export function groupPlans(
   return { sampling: whole, planted, shareOf }
 }
 
-/** Nearly every step of a general configuration calls a handler, and no search of the overview could prove one. */
+/**
+ * Lowers the overview's budgets for a configuration that is only meant to be sampled. Its runs are slow, since nearly
+ * every step misses the handler cache, and the overview's search is too small to prove it.
+ */
 const withLeastWork = (plan: SamplingPlan): SamplingPlan => ({
   ...plan,
   stepsMax: plan.stepsMax && OVERVIEW_STEPS_MIN / 4,
@@ -259,7 +281,8 @@ function samplingPlan(flags: CheckFlags, targets: readonly Target[], effort: Eff
   }
   const statesShare = flags.states === undefined ? share : 1
   const isOneRound = flags.path !== undefined || (flags.runs !== undefined && unshared.runs <= ONE_ROUND_RUNS_MAX)
-  // Even so, the larger searches wait for a second round, which a failure of another configuration makes needless.
+  // Even a check that needs only one round gets a second for its larger searches if the model has other configurations.
+  // If one of those fails in the first round, the searches are saved.
   const defersSearches =
     effort.hasSiblings && flags.path === undefined && flags.states === undefined && !flags.bail && !flags.quick
   const firstRound = firstRoundAt(cost, flags.guided === undefined && !effort.isFirstGeneral ? effort.sharingGuided : 1)

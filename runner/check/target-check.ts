@@ -24,7 +24,10 @@ export interface RoundResult {
   /** Unless `isFinished`, its passes are provisional, and it lacks the counterexamples of expected violations. */
   readonly outcome: TargetOutcome
   readonly isFinished: boolean
-  /** Whether it finished with most of its budgets unused. */
+  /**
+   * Whether it finished with most of its budgets unused, so that the other configurations of its file can have its
+   * share.
+   */
   readonly leavesShare: boolean
 }
 
@@ -48,7 +51,8 @@ export class TargetCheck {
       const { ledger, target, unsupported } = this.#state
       const found = unsupportedBy(ledger.error?.error, target)
       if (found === undefined) continue
-      // Starting again ensures that no verdict rests on a part of the states.
+      // An optional property has read something that the implementation does not supply, and that error has ended the
+      // searches. The check starts again without the property, so that no verdict rests on those unfinished searches.
       this.#state = new CheckState(this.inputs, [...unsupported, found])
       this.#schedule = new RoundSchedule()
     }
@@ -64,7 +68,10 @@ export class TargetCheck {
     }
   }
 
-  /** Work is saved only if the target already has an answer, so that saving never turns a result into `unknown`. */
+  /**
+   * Sets the budgets of the next round. They are lowered only if the target already has an answer, so that saving work
+   * never turns a result into `unknown`.
+   */
   #planRound(state: CheckState, plan: SamplingPlan, hasModelFailed: boolean): void {
     const maySave =
       (hasModelFailed || plan.runsMin !== undefined) && state.rounds > 0 && hasAnswer(state, state.assessment())
@@ -106,7 +113,8 @@ export class TargetCheck {
     if (hasEndedQuickly) state.note({ hasEndedQuickly })
     const isSpent = isDone || hasEndedQuickly
     const hasBailed = state.plan.bail === true && (state.isAnswered || hasUnexpectedViolation(assessment.properties))
-    // A violation that only the last phases found has cut nothing short.
+    // `--bail` makes the passes `unknown` if it took work away from them. It took none if no round was left, and the violation
+    // comes from the last phases of this one: those for liveness, or the comparison with the base.
     if (hasBailed && (!isSpent || hasUnexpectedViolation(state.verdicts(target.properties)))) ledger.add(BAIL)
     state.isClosing = isSpent || hasBailed
     if (state.isClosing) await runPhases(this.phases.closing, state)

@@ -9,7 +9,7 @@ export interface PhaseContext {
   readonly isAnswered?: boolean
 }
 
-/** A phase adds facts to the ledger, and never computes or changes a verdict. */
+/** A phase never sets a verdict: it adds the facts from which the ledger derives one. It may also read and write the rest of its context. */
 export interface LedgerPhase<Context, Result = void> {
   readonly run: (context: Context) => Result
   /** It also runs after an error, or once the answer is known, as phases do that shrink or report what was found. */

@@ -1,4 +1,13 @@
-/** Turns the error of a failed assertion into a violation. No run continues past it, so it stops the other properties. */
+/**
+ * Turns the error of a failed assertion into a violation.
+ *
+ * It reads the error in the ledger. If that is a failed assertion, it adds a witness with a shrunk trace. It then adds
+ * a stop for the other properties, because no run continues past a failed assertion, so their passes would mean
+ * nothing.
+ *
+ * Any search can meet a failed assertion, so it stands after all of them. Until then the failure is an ordinary error,
+ * which skips the phases that are not mandatory.
+ */
 import { failedAssertionOf } from '../../../kernel/vocabulary/assertions/index.js'
 import { ASSERTIONS_HOLD, isAssertionsProperty } from '../../../properties/internal.js'
 import { STOPPED_BY_ASSERTION, traceAssertion } from '../../counterexamples/assertions.js'

@@ -1,4 +1,14 @@
-/** The bounded search for the witnesses that the runs missed; for a planted bug, only for the one that must catch it. */
+/**
+ * The bounded search, which visits the states of the configuration up to a limit, and proves its safety properties if
+ * it finishes.
+ *
+ * It reads from the ledger which properties are still open. For a planted bug, it looks only at the one that must catch
+ * it. It adds the witnesses that it finds and the extent of the search to the ledger, and keeps the rest of its result
+ * in `evidence.searched`.
+ *
+ * It follows the random runs, which find most bugs for less work. It precedes the other searches, because a complete
+ * search makes most of them needless, and they read `evidence.searched` to learn that.
+ */
 import { runPhases } from '../../../explore/verdicts/ledger/index.js'
 import { assertionsPlaceholder } from '../../../properties/internal.js'
 import { count } from '../../../traces/render/index.js'
@@ -11,7 +21,11 @@ import { isSearchedOut } from '../proof.js'
 import { searchesAssertions } from './runs.js'
 import { unshrunkFindings } from './shrink.js'
 
-/** Gives a simulation the states of a pure model. A target that has failed needs no proof. */
+/**
+ * The higher state limit for the search of a simulation, if it gets one. The usual limit was divided by the cost of
+ * running a program, but states that run no program are as cheap as those of a pure model. A target that has failed
+ * gets no higher limit, since it needs no proof.
+ */
 function extendedStatesOf(state: CheckState): number | undefined {
   const { runtime } = state.target.protocol.definition
   const { extendsSearch, searchStates } = state.round
@@ -56,7 +70,8 @@ const searchBounded: CheckPhase = {
 export const besideBoundedSearch = (shrink: CheckPhase): CheckPhase => ({
   isMandatory: true,
   async run(state) {
-    // The first job gets the worker that ran the last batch. The search of a simulation gains most from its cached steps.
+    // The first job gets the worker that ran the last batch, which has that batch's steps in its cache. The search of a
+    // simulation gains most from them, so it goes first, unless shrinking needs all the workers.
     const isSimulated = state.target.protocol.definition.runtime !== undefined
     const isSearchFirst = isSimulated && unshrunkFindings(state).length < state.round.window
     const phases = isSearchFirst ? [searchBounded, shrink] : [shrink, searchBounded]

@@ -1,4 +1,14 @@
-/** Searches past the deadlines beyond the clock's horizon. A pass there matters only if it was vacuous before. */
+/**
+ * Searches past the deadlines that lie beyond the clock's horizon, which is the last time that the other searches
+ * reach.
+ *
+ * It reads the deadlines that the bounded search met (`evidence.searched`), and which properties have passed so far. It
+ * adds the violations that it finds to the ledger, and a `later` fact for each property that passes there too. That
+ * fact changes a verdict only if the pass was vacuous before. The searches themselves are noted for the report.
+ *
+ * It is the first closing phase. It needs the last bounded search, and the phases after it must still compare and
+ * report its violations.
+ */
 import { runPastDeadlines } from '../../deadlines/index.js'
 import { breaksContract } from '../bail.js'
 import type { CheckPhase } from '../check-state.js'
@@ -9,7 +19,8 @@ export const searchLaterHorizons: CheckPhase = {
     const search = evidence.searched?.requested
     const verdicts = state.verdicts()
     if (search === undefined || breaksContract(verdicts)) return
-    // The user's next step is to fix the model, so only a proof is still worth the search.
+    // Another configuration has failed, and the user will change the model next. So the search is worthwhile only if
+    // this configuration would otherwise be reported as proved.
     if (evidence.isCutByOtherConfig && !search.isComplete) return
     const limits = { states: plan.searchStates, runs: plan.runs }
     const declared = { target, faults: plan.faults, verdicts, search, limits, seed: plan.seed }

@@ -1,4 +1,12 @@
-/** Direct runs, which test that the verdicts of the other phases are about the code as written. */
+/**
+ * Direct runs, which test that the verdicts of the other phases are about the code as written. Searches cache steps and
+ * merge equal values, whereas a direct run calls the user's code on the very values that it returned. A *doubt* is a
+ * reason not to trust the pass of a property.
+ *
+ * The three phases keep their results in `evidence.direct`. `startDirectRuns` opens the check, and removes the
+ * properties that a search would misjudge from the target. `finishDirectRuns` reads the verdicts after the searches, to
+ * decide how many more steps they deserve. `addDirectDoubts` then adds the doubts to the ledger.
+ */
 import type { DirectReport } from '../../../explore/analyses/direct/index.js'
 import { hasUnexpectedViolation } from '../bail.js'
 import { PHASE_BUDGETS } from '../budgets.js'
@@ -13,7 +21,10 @@ const { quick: QUICK_STEPS, default: FULL_STEPS } = PHASE_BUDGETS.direct
 /** `steps` is the budget of the longest direct runs so far. It stays undefined if the check makes none. */
 const memoryOf = phaseMemory((): { steps?: number } => ({}))
 
-/** It comes first in every configuration, because code that collects what it sees looks pure once it has seen everything. */
+/**
+ * It comes first in every configuration. Code that collects values in a closure is impure, but that shows only while it
+ * still meets new values: once other phases have shown it all of them, it behaves like pure code.
+ */
 export const startDirectRuns: CheckPhase = {
   async run(state) {
     // The report states the fault budgets even if a direct run hangs.
@@ -25,7 +36,10 @@ export const startDirectRuns: CheckPhase = {
   },
 }
 
-/** Every proof gets the full budget. Another pass gets the quick one if `--quick` or a violation has cut its searches short. */
+/**
+ * Extends the direct runs once the verdicts are known. A target with a proof gets the full budget. So does one with any
+ * other pass, unless `--quick` or a violation has cut its searches short.
+ */
 export const finishDirectRuns: CheckPhase = {
   isMandatory: true,
   async run(state) {
@@ -38,7 +52,8 @@ export const finishDirectRuns: CheckPhase = {
     const hasViolation = target.caughtBy !== null || hasUnexpectedViolation(verdicts)
     const isShort = plan.quick !== undefined || hasViolation || evidence.isCutByOtherConfig === true
     await extendDirectRuns(state, hasProof || (passes.length > 0 && !isShort) ? FULL_STEPS : QUICK_STEPS)
-    // A model that is known to diverge is worth the search for a violation.
+    // The code as written takes steps that no search has seen, so only longer direct runs can find a violation among
+    // them.
     if (evidence.direct?.divergent.length && !hasViolation) await extendDirectRuns(state, FULL_STEPS)
     const reason = inputs.stop.reason()
     if (reason !== undefined && memory.steps < (hasProof ? FULL_STEPS : QUICK_STEPS))
@@ -65,7 +80,11 @@ const mergeReports = (earlier: DirectReport | undefined, later: DirectReport): D
   warnings: [...(earlier?.warnings ?? []), ...later.warnings],
 })
 
-/** The doubts enter the ledger last, because an `unknown` would prolong the rounds, which cannot resolve them. */
+/**
+ * The doubts enter the ledger only after the last round. They make verdicts `unknown`, which would cause further
+ * rounds, and no round can resolve them. The misjudged properties return to `evidence.checked` here, so that the report
+ * lists them.
+ */
 export const addDirectDoubts: CheckPhase = {
   isMandatory: true,
   run({ inputs, evidence, ledger }) {

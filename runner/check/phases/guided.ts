@@ -1,4 +1,13 @@
-/** Guided search for safety violations. It runs only if it can still change a verdict. */
+/**
+ * Guided search for safety violations, which continues from the unusual states that it has seen.
+ *
+ * It reads the verdicts, and whether the bounded search was complete, and runs only if it can still change a verdict.
+ * It adds its findings to the ledger, the faults that occurred to `evidence.furtherBudgets`, and the guards'
+ * observations to `diagnostics`. Its work is noted for the report.
+ *
+ * It is the last search for safety violations before liveness, because the runs and the bounded search often leave it
+ * nothing to do.
+ */
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { modelKind } from '../../../kernel/index.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
@@ -35,7 +44,7 @@ export const guideSafety: CheckPhase = {
       recordGuided(state, output ?? { end: 'skipped', ...NO_WORK })
     else if (reason !== undefined) recordGuided(state, { ...NO_WORK, ...output, end: 'stopped', reason })
     else {
-      // A machine has only one strategy.
+      // A plain machine has only one strategy, so it gets no steps for further ones.
       const plan = modelKind(state.target.protocol).hasNetwork ? round.guided : { ...round.guided, furtherSteps: 0 }
       recordGuided(state, await new GuidedSearches(state, state.wire, goals, plan, safety).run())
     }
@@ -54,7 +63,8 @@ function goalsOf(state: CheckState): { open: string[]; until: string[] } {
   const isSearched = evidence.searched?.requested.isComplete === true
   const open = (plan.untilCaught && caughtBy !== null ? decisive : properties)
     .filter(({ name }) => !ledger.hasWitness(name))
-    // A complete search may have been declared without some properties, or have covered only `caughtBy`.
+    // A property can be open even after a complete search, since that search may have judged only some of the
+    // properties. For a planted bug, it has judged the only one that matters.
     .filter(
       ({ name, verdict }) => !isSearched || (caughtBy === null && verdict === 'valid' && !ledger.holdsEverywhere(name)),
     )

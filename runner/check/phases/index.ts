@@ -1,4 +1,13 @@
-/** The phases of a check, in order. Each is one file of this folder, and only adds facts to the target's ledger. */
+/**
+ * The phases of a check, in order.
+ *
+ * A phase never sets a verdict. It adds facts to the target's ledger, and may write evidence and notes (see
+ * `CheckState`). The ledger gives the same verdicts for any order of the same facts, but the order of the phases still
+ * matters, because each reads the verdicts and the evidence so far to decide what work is left. The header of each file
+ * says what its phases read, what they add, and why they stand where they do.
+ *
+ * A phase is skipped after an error, and once `--bail` has its violation, unless it has `isMandatory`.
+ */
 import type { CheckPhase } from '../check-state.js'
 import { traceFailedAssertion } from './assertion.js'
 import { besideBoundedSearch } from './bounded.js'
@@ -23,9 +32,11 @@ import { examineUncaughtBug } from './uncaught-bug.js'
 import { listUnexercised } from './unexercised.js'
 
 export interface CheckPhases {
+  /** They run once, at the start of the first round. */
   readonly opening: readonly CheckPhase[]
-  /** Repeated with growing budgets, until the target needs no more work. */
+  /** They are repeated with growing budgets, until the target needs no more work. */
   readonly round: readonly CheckPhase[]
+  /** They run once, after the last round. */
   readonly closing: readonly CheckPhase[]
 }
 

@@ -1,6 +1,13 @@
 /**
- * Compares the violations that an inherited expectation would excuse with the base. A quick comparison follows the round that
- * finds one, so that a new anomaly ends the work early, and the full one closes the check.
+ * Compares violations with the base. A variant or an edited copy inherits the expected violations of its base, but such
+ * an expectation excuses a violation only if the base can have it too.
+ *
+ * It reads the witnesses of those properties, and the earlier comparisons. It adds a `comparison` fact for each, which
+ * carries a new witness if the base cannot have the violation.
+ *
+ * It stands in three places, each after phases that can add such a witness. In the opening and in each round the
+ * comparison is a quick one, so that a new anomaly ends the work early. The full comparison is made once, when the
+ * check closes.
  */
 import type { WitnessFact } from '../../../explore/verdicts/ledger/index.js'
 import type { Trace } from '../../../traces/index.js'
@@ -13,7 +20,8 @@ export const compareInherited: CheckPhase = {
   async run(state) {
     const { inputs, target, wire, plan, ledger, evidence } = state
     const names = evidence.checked.map(({ name }) => name).filter((name) => needsComparison(target, name))
-    // A comparison costs more than a probe, so the probes of the other configurations come first.
+    // With `--bail`, every configuration begins with a probe round of a few runs. A comparison costs more than that, so
+    // it waits until the other configurations have had theirs.
     if (names.length === 0 || (state.round.isProbe && !state.isClosing)) return
     const isFull = state.isClosing && plan.quick === undefined && !breaksContract(state.assessment().properties)
     const effort = COMPARISON_EFFORTS[isFull ? 'full' : 'quick']
@@ -39,7 +47,10 @@ function newWitness(known: WitnessFact, trace: Trace): WitnessFact {
   return { type: 'witness', property: known.property, source: 'comparison', verdict: 'invalid', origin, trace }
 }
 
-/** Whether a run has been shrunk depends on the report, and the result must not. So a trace is used only for lack of a run. */
+/**
+ * What the comparison starts from. The original run is preferred to its trace, because a run is shrunk only if the
+ * report will show it, and the result of the comparison must not depend on the kind of report.
+ */
 function findingOf({ property, source, origin, path, trace }: WitnessFact) {
   const hasRun = source !== 'saved' && (path !== undefined || origin.run !== undefined)
   if (hasRun) return { property, origin, ...(path && { path }) }

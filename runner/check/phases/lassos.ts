@@ -1,4 +1,15 @@
-/** Looks for fair cycles in random runs and in guided search, where the breadth-first liveness search stopped short. */
+/**
+ * Looks for liveness violations in random runs and with guided search, where the breadth-first liveness search stopped
+ * short. A run is *continued* from its last state, to see whether it can enter a fair cycle that never reaches the
+ * goal.
+ *
+ * It reads `evidence.unfinishedLiveness`, and the stuck runs that `runs.ts` has kept. It adds witnesses and stalls to
+ * the ledger, and a `sampled` fact for a property that the continued runs have tested. Its guided search adds the same
+ * evidence and notes as that of `guided.ts`.
+ *
+ * It follows `searchLiveness`, whose counterexamples are shorter, and which may leave nothing open. It precedes
+ * `deepenLiveness`, so that the large search is made only for properties that the runs could not test either.
+ */
 
 import type { LassoFinding } from '../../../explore/index.js'
 import { noProgressVerdict } from '../../../explore/liveness/progress/index.js'
@@ -47,10 +58,13 @@ async function continueRuns(state: CheckState): Promise<void> {
   const { seed, start, depth } = round
   const properties = openLiveness(state)
   const done = memoryOf(state).offeredRuns
-  // Of the shards, only the one with the first runs continues any. A machine may have too many initial states for runs.
+  // Among shards, only the one with the first runs continues any; a single run that `--path` selects is continued
+  // wherever it starts. Without budgets there are no runs, as in a machine with too many initial states.
   if (properties.length === 0 || (start > 0 && round.runs > 1) || round.runs <= done || evidence.budgets === undefined)
     return
-  // The overview continues runs only until they have tested each property.
+  // The overview of the catalogue, which has a step limit, continues runs only until they have tested each property.
+  // For a planted bug, it continues as many as it has made.
+  // A planted bug there gets the usual share of the runs that were actually made.
   const runs =
     round.stepsMax === undefined ? round.runs : target.caughtBy === null ? 0 : done + Math.max(1, state.runs.runs)
   const dueAfter = (count: number): number => Math.min(CONTINUATIONS_MAX, Math.ceil(count / RUNS_PER_CONTINUATION))
@@ -94,10 +108,10 @@ function factsOf(finding: LassoFinding, wasUntested: boolean, { target, ledger }
 async function guideLiveness(state: CheckState): Promise<void> {
   const { round, target } = state
   const open = openLiveness(state)
-  // Guided search repairs cycles by moving messages, which a machine lacks.
+  // Guided search turns an unfair cycle into a fair one by moving messages, and a plain machine has no messages.
   if (!round.guided?.steps || open.length === 0 || !modelKind(target.protocol).hasNetwork) return
   const { safety, output } = guidedMemoryOf(state)
-  // A search for safety violations has already used the time of `fuzz`.
+  // If the search for safety violations has used up the time of `--fuzz`, this search gets only its budget of steps.
   const timed = output?.end === 'time' ? { ...round.guided, fuzzMs: undefined } : round.guided
   const steps = Math.ceil(timed.steps * (timed.isRequested ? 1 : (round.guidedLivenessShare ?? 1)))
   const plan = { ...timed, steps, furtherSteps: 0 }
@@ -122,7 +136,10 @@ function openLiveness(state: CheckState): string[] {
   return isOver || state.inputs.stop.reason() !== undefined ? [] : unfinishedLiveness(state)
 }
 
-/** The searches for safety and for liveness have the same seed, so one's cells include the other's. */
+/**
+ * Adds up the work of two guided searches. Their cells (the classes of states that they reached) are not added, since
+ * the searches have the same seed and reach largely the same ones. The larger count is reported.
+ */
 function withEarlierWork(later: GuidedOutput, earlier: GuidedOutput | undefined): GuidedOutput {
   if (earlier === undefined) return later
   return {

@@ -1,4 +1,13 @@
-/** Random runs with late messages. They only look for witnesses: a pass rests on the other runs. */
+/**
+ * Random runs that hold back one type of message, for bugs that need a long delay.
+ *
+ * It reads how many ordinary runs were made and whether they had messages, and makes a fixed share of that number. It
+ * adds witnesses and errors to the ledger, but no `sampled` fact, so a pass never rests on these runs. It adds the
+ * faults that occurred to `evidence.furtherBudgets`, keeps the stuck runs for `lassos.ts`, and notes the number of
+ * runs.
+ *
+ * It follows the bounded search, because these runs are needless if that search has settled every safety property.
+ */
 import { type BatchResult, FIRST_LATE_RUN, PropertyFindings } from '../../../explore/index.js'
 import { errorFact, factsOfRuns } from '../../../explore/verdicts/ledger/index.js'
 import { modelKind } from '../../../kernel/index.js'
@@ -11,7 +20,10 @@ import { isCaught } from '../target-outcome.js'
 import { phaseMemory } from './memory.js'
 import { BATCH_FINISH_MS, BATCH_RUNS, type BatchAttempt, runBatch, stuckRunsOf } from './runs.js'
 
-/** For each whole batch of the other runs, so that a shard's range of those determines its range of these. */
+/**
+ * The number of these runs for each whole batch of ordinary runs. Counting by whole batches lets a shard compute its
+ * range of these runs from its range of the ordinary ones.
+ */
 const LATE_RUNS_PER_BATCH = BATCH_RUNS * budgetPerRun('lateRuns')
 
 /** `runs` counts the runs with late messages so far, so that the next round continues after them. */

@@ -1,4 +1,17 @@
-/** Liveness. No finite run violates it, so a bounded search without reductions looks for fair cycles. */
+/**
+ * The search for liveness violations. Such a violation is an infinite run, so a bounded search without reductions looks
+ * for fair cycles.
+ *
+ * Both phases read from the ledger which liveness properties are open, and how far they have been searched. They add
+ * witnesses and the extent of each search to the ledger. They set `evidence.unfinishedLiveness` and
+ * `evidence.livenessActivity`, add to `diagnostics`, and note forced outcomes and unconfirmed violations for the
+ * report.
+ *
+ * `searchLiveness` follows the searches for safety violations, which are cheaper, and whose counterexamples are printed
+ * before it starts. It also reads the size of the configuration from `evidence.searched`. `deepenLiveness` follows
+ * `sampleLiveness`, because it is needed only for the properties that neither the first search nor the runs have
+ * tested.
+ */
 
 import type { RequestedSearch } from '../../../explore/analyses/bounded/index.js'
 import { describeLimit } from '../../../explore/exhaustive/index.js'
@@ -18,7 +31,9 @@ import type { CheckPhase, CheckState } from '../check-state.js'
 /** Factor by which the state limit grows while a property is undecided. */
 const STATE_LIMIT_GROWTH = 8
 
-/** A smaller search gets no deeper than the runs do, even without partitions and pauses. */
+/**
+ * The lowest state limit for `searchWithoutDelays`. With fewer states, it would get no deeper than the random runs do.
+ */
 const DELAY_FREE_STATES_MIN = 2_000
 
 export const searchLiveness: CheckPhase = {
@@ -36,7 +51,11 @@ export const searchLiveness: CheckPhase = {
   },
 }
 
-/** Configurations share the states, but one that may be searched to its end gets them all. Its size depends on no property. */
+/**
+ * The state limit of the first search. A configuration that is one of several gets only a share of the states, unless
+ * the whole limit may suffice to search it to the end, and so to prove its properties. The number of states does not
+ * depend on which properties are checked, so the search for safety violations tells whether that is likely.
+ */
 async function stateLimitOf(state: CheckState, open: readonly AnyProperty[]): Promise<number> {
   const { initial, shared = initial } = state.round.livenessStates
   if (shared >= initial || open.every((property) => skipReason(state, property) !== undefined)) return initial
@@ -44,7 +63,10 @@ async function stateLimitOf(state: CheckState, open: readonly AnyProperty[]): Pr
   return sized?.isComplete && sized.states <= initial ? initial : shared
 }
 
-/** The search for safety, for a configuration without such properties. Its reductions make it much cheaper than that for liveness. */
+/**
+ * Measures a configuration that has had no search for safety violations, by making one that checks only assertions.
+ * That search uses reductions, so it costs much less than trying the liveness search with the whole limit.
+ */
 async function countStates({ inputs: { pool, stop }, wire, round }: CheckState): Promise<RequestedSearch | undefined> {
   const target = { ...wire, properties: [ASSERTIONS_HOLD] }
   const job = pool.run({
@@ -54,7 +76,7 @@ async function countStates({ inputs: { pool, stop }, wire, round }: CheckState):
     restrictionStates: 0,
     skipsSymbolic: true,
   })
-  // The liveness search reports the errors that concern it.
+  // An error is ignored here. If it matters to liveness, the liveness search meets it too, and reports it.
   const result = await awaitJob(
     pool,
     job.catch(() => null),
@@ -87,6 +109,7 @@ function searchedLimit({ ledger }: CheckState, { name }: AnyProperty): number {
   return searched?.end === 'states' ? searched.limit : 0
 }
 
+/** Searches for the properties that have not yet had this many states, and updates `evidence.unfinishedLiveness`. */
 async function searchWithin(state: CheckState, properties: readonly AnyProperty[], states: number): Promise<void> {
   const { target, ledger, evidence, round } = state
   const open = properties.filter((property) => searchedLimit(state, property) < states)
@@ -132,11 +155,15 @@ async function search(
   const properties = wanted.filter((property) => skipReason(state, property) === undefined)
   if (properties.length === 0) return undefined
   state.announce(`liveness search of up to ${count(states, 'state')}`)
-  // A check compares violations with the base in a phase of its own.
+  // Unlike `exhaust`, this does not compare violations with the base, because `compareInherited` does that later.
   return searchTarget(pool, boundedSearchPlan({ ...target, properties }, faults, states), stop, () => {})
 }
 
-/** A search that hit its state limit always states the limit, and cannot show that an expected violation is absent. */
+/**
+ * The facts that a search yields about one property. If the search hit its state limit without a violation, a pass says
+ * how far it got. A property that is expected to fail stays `unknown` instead, since its violation may lie beyond the
+ * limit.
+ */
 function factsOf(property: AnyProperty, outcome: ExhaustOutcome, limit: number): LedgerFact[] {
   const { report, interrupted, counterexamples, properties } = outcome
   const details = { limit, interrupted, trace: counterexamples.get(property.name) }
@@ -150,8 +177,9 @@ function factsOf(property: AnyProperty, outcome: ExhaustOutcome, limit: number):
 }
 
 /**
- * Partitions and pauses multiply the states, but mostly just delay events. Without them the search gets deeper, and its behaviours are
- * still those of the configuration, so adding such a fault hides no violation.
+ * Repeats the search without partitions and pauses. They multiply the states but mostly just delay events, so the same
+ * limit reaches deeper without them. Every run of that search is also a run of the configuration, so its violations
+ * count, and adding such a fault to a configuration does not hide them. Its passes do not count.
  */
 async function searchWithoutDelays(state: CheckState, open: readonly AnyProperty[], states: number): Promise<void> {
   const { target, ledger, evidence, plan } = state
@@ -168,7 +196,10 @@ async function searchWithoutDelays(state: CheckState, open: readonly AnyProperty
   ledger.add(...facts.filter(({ type }) => type === 'witness'))
 }
 
-/** The suite's smaller versions of the configuration are searched deeper within the same limit. Only confirmed violations carry over. */
+/**
+ * Searches the smaller versions of the configuration that the suite declares, in which the same limit reaches deeper. A
+ * violation that is found there counts only if a worker confirms it in the requested configuration.
+ */
 async function searchDeclared(state: CheckState, open: readonly AnyProperty[], states: number): Promise<void> {
   const { target, ledger } = state
   const { pool, stop } = state.inputs

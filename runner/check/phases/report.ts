@@ -1,6 +1,11 @@
 /**
- * Reports violations while their target is still being checked. The reports follow the order of the batches and phases,
- * not of time, so they are the same for any number of workers.
+ * Reports violations while their target is still being checked.
+ *
+ * It reads the outcome so far, and passes it to the listener. `reportViolations` adds nothing. `earlyReporter`, which
+ * `runs.ts` uses between batches, also shrinks the violations, and so adds their traces to the ledger.
+ *
+ * It stands wherever new traces may have been added, and before the next expensive search. The reports follow the order
+ * of the batches and phases, not of time, so they are the same for any number of workers.
  */
 import type { CheckPhase, CheckState } from '../check-state.js'
 import { urgentViolations } from '../early-violations.js'
@@ -30,7 +35,8 @@ export function earlyReporter(state: CheckState): { observe(): void; finish(): P
     reported.catch(() => {}) // it is awaited after the last batch
   }
   const observe = (): void => {
-    // A later run may still replace a probe.
+    // A witness that comes from continuing a run (a probe) is not reported yet, because that of a later run may still
+    // replace it.
     const found = state.verdicts(state.target.properties).filter((each) => ledger.finding(each)?.source !== 'probe')
     const urgent = urgentViolations(target, plan, found)
     if (urgent.length === count) return

@@ -1,4 +1,15 @@
-/** Random runs. They continue from round to round, and their result is independent of the pool's size. */
+/**
+ * Random runs. They continue from round to round, and their result does not depend on the number of workers.
+ *
+ * `sampleRuns` reads from the ledger which properties still lack a witness. It adds what the runs show about each
+ * property to the ledger, their totals to `state.runs`, and the guards' observations to `diagnostics`. It sets
+ * `evidence.interrupted`, and `evidence.budgets` if that is missing, and keeps the stuck runs for `lassos.ts`. It
+ * begins each round, because runs find most bugs for the least work.
+ *
+ * `finishRunsAfterError` reads the error in the ledger, and adds the same things as further runs do. It stands after
+ * the searches for safety violations, whose errors it reacts to, and before shrinking, so that what it finds is still
+ * shown.
+ */
 
 import { toModel } from '../../../explore/exhaustive/model/index.js'
 import type { BatchRequest, BatchResult } from '../../../explore/index.js'
@@ -19,7 +30,10 @@ import { earlyReporter } from './report.js'
 export const BATCH_RUNS = 500
 /** The first batches end at these runs. Most bugs show early, and a violation is reported when its batch ends. */
 const FIRST_BATCH_ENDS = [20, 100]
-/** Smaller batches limit the runs beyond the overview's step budget, and beyond the one that catches a planted bug. */
+/**
+ * The overview uses smaller batches, so that few runs are wasted after its step budget is spent, or after a planted bug
+ * is caught.
+ */
 const BATCH_RUNS_OVERVIEW = 50
 /** Time for a batch to finish its current run after a stop. */
 export const BATCH_FINISH_MS = 1_000
@@ -35,10 +49,12 @@ export const sampleRuns: CheckPhase = {
   isMandatory: true,
   async run(state) {
     const { evidence, round, ledger, target } = state
-    // Even if the runs are finished, the searches of this round are not.
+    // A stop before a later round counts as an interruption even if no runs are due, because the searches of that round
+    // will be missing.
     const stoppedBefore = round.isFirst ? undefined : state.inputs.stop.reason()
     const setUp = evidence.budgets === undefined && findBudgets(state)
-    // Otherwise a second worker would load the model, and keep it in memory.
+    // If the target has one worker, the two jobs must not overlap. Otherwise a second worker would load the model, and
+    // keep it in memory.
     if (round.window === 1) await setUp
     const reason = (await runBatches(state, isSearchOver(state) ? 0 : round.runs)) ?? stoppedBefore
     await setUp
@@ -48,7 +64,11 @@ export const sampleRuns: CheckPhase = {
   },
 }
 
-/** A bug often makes a declaration false, which ends a search. The runs rely on no declaration, and may still show the bug. */
+/**
+ * A bug often makes a declaration of the model false, such as `obsolete` or `symmetric`, and the search that relies on
+ * it then ends with an error. The runs rely on no declaration, so all that remain are made now, and may still show the
+ * bug itself.
+ */
 export const finishRunsAfterError: CheckPhase = {
   isMandatory: true,
   async run(state) {
@@ -57,21 +77,27 @@ export const finishRunsAfterError: CheckPhase = {
   },
 }
 
+/** The safety properties that are expected to hold. */
 export const promisedProperties = ({ target }: CheckState): AnyProperty[] =>
   target.properties.filter((each) => !isReachability(each) && expected(target, each) === 'holds')
 
+/** Runs are needless if a stored run has caught the planted bug, or if saved failures have decided every property. */
 const needsSampling = ({ target, ledger }: CheckState): boolean =>
   (target.caughtBy === null || ledger.about(target.caughtBy).witness?.source !== 'stored') &&
   target.properties.some(({ name }) => ledger.about(name).witness?.source !== 'saved')
 
 /**
- * Once all its properties are decided, a target that promises a safety property has failed. Any other may still pass, although a
- * handler throws or an assertion fails in a later run.
+ * Whether the target has no safety property that should hold. The runs normally end once every property has a witness,
+ * because a target that promises safety has failed by then. A target that promises none would pass at that point,
+ * although a handler may throw or an assertion may fail in a later run.
  */
 const promisesNoSafety = (state: CheckState): boolean =>
   state.target.caughtBy === null && promisedProperties(state).length === 0 && needsSampling(state)
 
-/** Even the shortest check gives such a target some runs. */
+/**
+ * Whether a target that promises no safety property has not yet had the minimum of runs, which even the shortest check
+ * gives it.
+ */
 export const lacksRuns = (state: CheckState): boolean =>
   promisesNoSafety(state) && state.runs.runs < (state.plan.untilCaught ? BATCH_RUNS_OVERVIEW : BATCH_RUNS)
 
@@ -160,7 +186,8 @@ export async function runBatch(
   { inputs: { pool }, wire, target }: CheckState,
   runs: BatchRequest,
 ): Promise<BatchAttempt> {
-  // The list is the same in every batch, so that a merge can use those of its shards.
+  // Every batch gets all liveness properties, and not just the open ones. A merge can reuse a shard's batch only if the
+  // requests agree.
   const liveness = toModel(target.protocol).hasConstraint ? [] : (target.notSampled ?? []).map(({ name }) => name)
   const request = liveness.length === 0 ? runs : { ...runs, liveness }
   const { start } = request

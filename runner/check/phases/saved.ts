@@ -1,4 +1,12 @@
-/** Adds the saved failures that still fail. They were replayed before the first round. */
+/**
+ * Adds the saved failures that still fail.
+ *
+ * It reads the results of replaying them (`inputs.reruns`), which was done for all targets before the first round. It
+ * adds a witness or an error to the ledger for each that still fails, and notes the status of all of them for the
+ * report.
+ *
+ * It stands in the opening, so that a known bug is reported at once, and no search spends work on finding it again.
+ */
 import { errorFact } from '../../../explore/verdicts/ledger/index.js'
 import type { CheckPhase } from '../check-state.js'
 
@@ -15,7 +23,7 @@ export const addSavedFailures: CheckPhase = {
     }))
     state.note({ saved })
     for (const { property, trace, path, error, threw } of reruns) {
-      // The report names the first file of a property.
+      // If several files violate one property, the report names the first, so the trace must be that file's.
       if (trace !== undefined && !ledger.hasWitness(property))
         ledger.add({
           type: 'witness',

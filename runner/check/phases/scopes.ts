@@ -1,4 +1,14 @@
-/** Proves smaller scopes of a configuration that is too large for a proof. It adds violations to the ledger, but never a proof. */
+/**
+ * Proves smaller scopes of a configuration that is too large for a proof: the same cluster with lower budgets of faults
+ * and timeouts.
+ *
+ * It reads whether the bounded search was complete (`evidence.searched`), and which safety properties have passed. It
+ * adds the violations that it finds to the ledger. The scopes that it proves are only noted for the report, since they
+ * prove nothing about the configuration.
+ *
+ * It is the last search of the last round. Only then is it known that the configuration will not be proved and has not
+ * failed, and in either of those cases the work would be wasted.
+ */
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { modelKind } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'

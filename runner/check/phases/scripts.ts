@@ -1,6 +1,13 @@
 /**
- * Follows the scripts of the configuration, and searches on from each. For other properties it adds violations to the ledger, and
- * nothing else. A script that `--property` leaves out gets no verdict, but still leads the search for those that it selects.
+ * Follows the scripts of the configuration, and searches on from the end of each.
+ *
+ * It reads from the ledger which scripts have been followed, and which safety properties are neither violated nor
+ * proved. It adds a `script` fact for each script, and the guards' observations to `diagnostics`. For other properties
+ * it adds violations, and never a pass. A script that `--property` leaves out gets no verdict, but still leads the
+ * search for the properties that are selected.
+ *
+ * It follows the bounded search, which may leave no property to search for. It precedes the runs with late messages and
+ * guided search, because a script starts where its author suspects a bug.
  */
 import { isSafety } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyScript, scriptsFor } from '../../../properties/internal.js'
@@ -53,7 +60,8 @@ async function searchOn(state: CheckState, { name }: AnyScript, steps: number): 
   const open = openProperties(state)
   if (path === undefined || open.length === 0) return
   state.announce(`search from the script '${name}'`)
-  // The script's author is after one violation, which need not be the first.
+  // The search goes on after a violation, unless `--bail` is given. The script's author may be looking for another one
+  // than the first that is found.
   const until = plan.bail ? state.verdicts().flatMap((each) => (state.isDecisive(each) ? each.name : [])) : []
   const request = { path, seed: plan.seed, depth: plan.depth, steps: verdict?.verdict === 'valid' ? steps : 0, until }
   await continueInPool(contextOf(state), open, request, (findings) => {

@@ -1,6 +1,13 @@
 /**
- * Adds what the shards of a merge know beyond the answers to its jobs. Their searches start from fewer runs and may take other
- * paths, and they may have had other saved failures. What they found is real, so it takes precedence over equal reports.
+ * Adds what the shards of a merge found, beyond the answers to the jobs that the merge repeats. A shard's searches
+ * start from fewer runs and may take other paths, and it may have had other saved failures. A violation that only a
+ * shard found is real, so it is reported, although the report then differs from that of a check without shards.
+ *
+ * It reads `inputs.shardFindings`. It adds their counterexamples, undecided states and comparisons to the ledger, which
+ * prefers the merge's own counterexample if there is one. It notes the time that the shards took.
+ *
+ * It stands after the searches, so that those make the same decisions as in a check without shards, and so that it can
+ * warn of what only a shard found. It precedes `listUnexercised`, which reads the counterexamples.
  */
 import type { Ledger } from '../../../explore/verdicts/ledger/index.js'
 import { configName } from '../../loading/targets.js'
@@ -22,7 +29,8 @@ export const addShardFindings: CheckPhase = {
     const adopted = adoptedComparisons(findings, ledger)
     for (const fact of findings.facts) {
       if (fact.type === 'comparison') continue
-      // The failed assertion of the merge itself is still an error.
+      // After an error there is no warning. The error may be the same failed assertion, which only
+      // `traceFailedAssertion` turns into a witness.
       if (fact.type === 'witness' && !ledger.hasWitness(fact.property) && ledger.error === undefined)
         warn(`only a shard found that ${name} violates '${fact.property}'; the report includes it`)
       ledger.add(fact)

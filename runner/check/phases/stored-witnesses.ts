@@ -1,4 +1,14 @@
-/** Replays the runs that showed a target's expected results in an earlier check, so that no search has to find them again. */
+/**
+ * Keeps the runs that show a target's expected results (an expected violation, or a `sometimes` that is reached), so
+ * that the next check need not search for them.
+ *
+ * `replayWitnesses` reads the stored runs, and adds a witness to the ledger for each that the current model confirms.
+ * It stands in the opening, so that the first runs already leave those properties out. If a stored run violates a
+ * property that should hold, that witness waits for `addStoredViolations`.
+ *
+ * `storeWitnesses` reads the witnesses in the ledger, and writes the new ones to the database. It adds nothing to the
+ * check, and is the last phase, because only then are all witnesses known.
+ */
 import type { WitnessFact } from '../../../explore/verdicts/ledger/index.js'
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
@@ -14,7 +24,10 @@ import { promisedProperties } from './runs.js'
 /** The unexpected violations in stored runs. They wait here until `addStoredViolations` adds them to the ledger. */
 const pendingViolationsOf = phaseMemory((): WitnessFact[] => [])
 
-/** With real code, a replay costs about as much as finding the run. */
+/**
+ * The properties whose witnesses are stored. A target that runs real code has none, since a replay would cost about as
+ * much as finding the run.
+ */
 function awaitedProperties({ inputs, target, evidence }: CheckState): AnyProperty[] {
   if (!inputs.storesWitnesses || target.protocol.definition.runtime !== undefined) return []
   return evidence.checked.filter((property) =>
@@ -33,7 +46,8 @@ export const replayWitnesses: CheckPhase = {
     if (witnesses.size === 0) return
     const promised = promisedProperties(state).map(({ name }) => name)
     const compared = [...witnesses.keys()].filter((name) => needsComparison(state.target, name))
-    // Whatever a damaged file causes, the searches follow, and report any error of the model.
+    // An error is ignored here, since a damaged file may have caused it. If the model is at fault, the searches that
+    // follow report it.
     const job = pool
       .run({ type: 'replayWitnesses', target: state.wire, witnesses, promised, compared })
       .catch(() => undefined)
@@ -45,7 +59,10 @@ export const replayWitnesses: CheckPhase = {
   },
 }
 
-/** They come after the first runs, so that a bug that those find has the same report with and without stored runs. */
+/**
+ * It follows the first random runs. If those find the same bug, the report is then the same with and without stored
+ * runs.
+ */
 export const addStoredViolations: CheckPhase = {
   isMandatory: true,
   run(state) {

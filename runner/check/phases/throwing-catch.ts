@@ -1,4 +1,12 @@
-/** A report only counts the planted bugs that were caught, which would hide that a broken predicate caught one. */
+/**
+ * Objects if a planted bug was caught only because the property threw an exception. A report merely counts the planted
+ * bugs that were caught, and would hide that the predicate is broken.
+ *
+ * It reads the witness of the property that must catch the bug. It prints a warning, or throws an error, which becomes
+ * a fact in the ledger.
+ *
+ * It stands after every phase that can add a witness, since a later witness may replace an earlier one.
+ */
 
 import { ModelError } from '../../../kernel/index.js'
 import { hasStrictExpectation } from '../../../properties/internal.js'

@@ -1,4 +1,12 @@
-/** An inherited planted bug counts as harmless only if it keeps the contract, and the check could still have caught it. */
+/**
+ * Examines a planted bug that an edited copy has inherited, and that the check did not catch. The edit may have made
+ * the bug harmless, but that is accepted only if the bug keeps the contract, and the check could still have caught it.
+ *
+ * It reads the verdict of the property that must catch the bug, and makes further runs of its own. If it finds a reason
+ * for doubt, or is stopped, it adds a fact that turns that property's pass into `unknown`.
+ *
+ * It follows `addDirectDoubts` and `listUnexercised`, because it is needed only if the pass has survived them.
+ */
 import { DEPTH_DEFAULT } from '../../../explore/index.js'
 import { isSafety } from '../../../kernel/base/property-kinds/index.js'
 import { propertiesFor } from '../../../properties/index.js'

@@ -1,4 +1,14 @@
-/** Finds what the target declared and never exercised, and withdraws the passes that this makes vacuous. */
+/**
+ * Finds what the target declared and never exercised, such as a fault that never occurred, and withdraws the passes
+ * that this makes vacuous.
+ *
+ * It reads what occurred in the runs, in the searches (`searched`, `livenessActivity` and `furtherBudgets` of the
+ * evidence) and in the counterexamples. It adds an `unexercised` fact for each pass that it withdraws, and notes the
+ * whole list for the report. It also removes from `evidence.checked` the properties that turn out to be unsupported,
+ * and the lemmas that are reported as remarks instead.
+ *
+ * It stands after the searches, because any of them may still exercise something, and a fact cannot be taken back.
+ */
 
 import { mergeActivities } from '../../../explore/judging/coverage/index.js'
 import { factsOfUnexercised } from '../../../explore/verdicts/ledger/index.js'
@@ -22,6 +32,7 @@ export const listUnexercised: CheckPhase = {
   },
 }
 
+/** Whether the phase would withdraw a pass if the check ended now. A check that could end early goes on in that case. */
 export function withdrawsPass(state: CheckState): boolean {
   const { checked, unexercised } = unexercisedSoFar(state)
   return factsOfUnexercised(checked, unexercised).length > 0
