@@ -5,9 +5,10 @@ import { exhaust } from '../../api/index.js'
 import { isolation } from '../../checkers/index.js'
 import { anyTransaction, history, suite, vocabulary } from '../../index.js'
 
-const { role, next, send, complete, fail, protocol } = vocabulary()
+// biome-ignore lint/suspicious/noExplicitAny: the types of the messages do not matter here
+const { role, next, send, complete, fail, protocol } = vocabulary<any>()
 const LOCK_TICKS = 6
-const Store = Record({ data: Map(), lockedUntil: null })
+const Store = Record({ data: Map(), lockedUntil: null as number | null })
 
 /** A commit does not check that its lock is still held. */
 const store = role({
@@ -24,7 +25,7 @@ const store = role({
   receive: {
     commit(state, { id, value, snapshot }) {
       let writes = Map()
-      const results = value.map(([kind, key, written]) => {
+      const results = value.map(([kind, key, written]: unknown[]) => {
         if (kind === 'r') return [kind, key, snapshot.merge(writes).get(key, null)]
         writes = writes.set(key, written)
         return [kind, key, written]

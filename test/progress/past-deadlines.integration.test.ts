@@ -106,7 +106,7 @@ describe('a bug beyond the horizon', () => {
     expect(await searched(subject)).toMatchObject({ verdict: 'valid', proofLimits: { lastTick: 3, deadline: 5 } })
   })
 
-  test.each([(_config = {}) => ({ type: 'holds' }), (..._all) => ({ type: 'holds' })])(
+  test.each([(_config = {}) => ({ type: 'holds' }), (..._all: unknown[]) => ({ type: 'holds' })])(
     'counts for an expectation with an optional parameter: %s',
     async (expectation) => {
       expect(await searched(jobs({ options: { expectation } }))).toMatchObject({ verdict: 'invalid' })
@@ -164,7 +164,7 @@ describe('a property that is vacuous within the horizon', () => {
 
   test('has a warning that names each role which shares the Record class', async () => {
     const { warnings } = await check(handover(Infinity), { workers: 1, runs: 20 })
-    expect(warnings[0]!.message).toContain('reads queue.isActive or worker.isActive, which never changed')
+    expect(warnings![0]!.message).toContain('reads queue.isActive or worker.isActive, which never changed')
   })
 })
 
