@@ -1,5 +1,5 @@
-/** The progress line never wraps, because erasing it would then leave rows behind. */
-import { expect, test } from 'vitest'
+/** The progress line never wraps, because erasing it would then leave rows behind. It moves on while no count changes. */
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { withIo } from '../../../cli/io.js'
 import { ProgressLine } from '../../../cli/text/progress-line.js'
 
@@ -12,4 +12,21 @@ test.each([
   const stderr = { isTTY: true, columns, write: (text: string) => written.push(text) }
   withIo({ stdout: stderr, stderr, env: {}, argv: [] }, () => new ProgressLine(false).draw(['1,000 states', 'depth 7']))
   expect(written).toEqual([`\r\x1b[K${line}`])
+})
+
+test('it is redrawn every second during long work, and erased when the work fails', async () => {
+  vi.useFakeTimers()
+  onTestFinished(() => void vi.useRealTimers())
+  const written: string[] = []
+  const stderr = { isTTY: true, columns: 80, write: (text: string) => written.push(text) }
+  await withIo({ stdout: stderr, stderr, env: {}, argv: [] }, async () => {
+    const line = new ProgressLine(false)
+    const work = async () => {
+      await vi.advanceTimersByTimeAsync(2_500)
+      throw new Error('the trial failed')
+    }
+    await expect(line.tickDuring(work, () => line.draw(['1/2 mutants']))).rejects.toThrow('the trial failed')
+    await vi.advanceTimersByTimeAsync(5_000)
+  })
+  expect(written).toEqual(['\r\x1b[K1/2 mutants', '\r\x1b[K1/2 mutants', '\r\x1b[K'])
 })
