@@ -61,11 +61,13 @@ import { twoPhaseCommitSuite } from './suites/two-phase-commit/suite.js'
 import { walletSuite } from './suites/wallet/suite.js'
 import { walletBalanceSuite } from './suites/wallet-balance/suite.js'
 import { watermarksSuite } from './suites/watermarks/suite.js'
+import { xaCommitSuite } from './suites/xa-commit/suite.js'
 import { zookeeperSuite } from './suites/zookeeper/suite.js'
 import { zookeeperLockSuite } from './suites/zookeeper-lock/suite.js'
 
 export const catalogue: readonly Suite[] = [
   twoPhaseCommitSuite,
+  xaCommitSuite,
   quorumStoreSuite,
   dynamoStoreSuite,
   cassandraStoreSuite,

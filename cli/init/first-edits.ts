@@ -46,6 +46,12 @@ export const FIRST_EDITS: Readonly<Record<string, FirstEdit>> = {
     from: 'return yes.size === nodes.participant.length',
     to: 'return yes.size >= nodes.participant.length - 1',
   },
+  'xa-commit': {
+    file: 'models/xa-commit/coordinator.ts',
+    mistake: 'commit after an error of the log without reading it again',
+    from: "announce(state, state.log?.decision ?? 'abort')",
+    to: "announce(state, 'commit')",
+  },
   'idempotent-sink': {
     file: 'models/idempotent-sink/sink.ts',
     mistake: 'count a record again when it is retried',
