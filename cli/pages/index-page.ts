@@ -16,6 +16,7 @@ import {
 import {
   budgetsText,
   coveredBudgets,
+  errorBudgetOf,
   proofRelianceText,
   searchedText,
   unexercisedWarnings,
@@ -264,7 +265,7 @@ function configRow(outcome: TargetOutcome): string {
     `${count(outcome.runs, 'run')}, ${count(outcome.steps, 'step')}`,
     ...(searched === undefined ? [] : [`searched: ${searched}`]),
     ...(modelKind(target.protocol).hasFaults
-      ? [`allowed: ${budgetsText(coveredBudgets(outcome.budgets, outcome), { atMost: '≤' })}`]
+      ? [`allowed: ${budgetsText(coveredBudgets(outcome.budgets, outcome), { atMost: '≤' }, errorBudgetOf(target))}`]
       : []),
     ...unexercisedWarnings(outcome).map((message) => `warning: ${message}`),
     ...(strongest === undefined

@@ -1,6 +1,7 @@
 /** What a variant or an edited copy gained and cost, in the text reports of `check` and `exhaust`. */
 import type { CostDifference, SampledRange } from '../../explore/analyses/costs/index.js'
 import type { TargetOutcome } from '../../runner/check/index.js'
+import { errorBudgetOf } from '../../runner/check/wording/index.js'
 import { configName } from '../../runner/loading/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import { findTitle } from '../../traces/index.js'
@@ -27,9 +28,10 @@ export function changeLines(outcomes: readonly Changed[], style: Style): string[
   if (base === undefined) return []
   const all = outcomes.flatMap((each) => findingsOf(each, outcomes.length > 1 ? ` in ${configName(each.target)}` : ''))
   const shown = isVerbose() ? all : mostTelling(all)
+  const onlyErrors = outcomes.some(({ target }) => errorBudgetOf(target) > 0) ? ' other than errors' : ''
   const basis = [
     `base: ${base}`,
-    ...(shown.some(({ type }) => type !== 'gain') ? ['sampled in runs without faults'] : []),
+    ...(shown.some(({ type }) => type !== 'gain') ? [`sampled in runs without faults${onlyErrors}`] : []),
     ...(shown.length < all.length ? [`--verbose lists ${all.length - shown.length} more`] : []),
   ]
   const lines = [...shown.map(({ text }) => escapeInvisible(text)), style.colors.dim(basis.join('; '))]

@@ -103,7 +103,7 @@ export function comparisonText(
 }
 
 function configLines(
-  { config, verdict, reason, found, runs, steps, budgets }: Comparison,
+  { config, verdict, reason, found, runs, steps, budgets, errors }: Comparison,
   { names, isReversed, hasFaults, seed, depth, scheduler }: ComparisonPlan,
   style: Style,
 ): string[] {
@@ -114,7 +114,7 @@ function configLines(
     valid: () => `no difference up to ${count(runs, 'run')} of each`,
   }[verdict]()
   const effort = [count(runs, 'run'), count(steps, 'step'), `seed ${seed}`, `scheduler ${scheduler}`]
-  const bounds = [...effort, `depth ${atMost} ${depth}`, ...(hasFaults ? [budgetsText(budgets, style)] : [])]
+  const bounds = [...effort, `depth ${atMost} ${depth}`, ...(hasFaults ? [budgetsText(budgets, style, errors)] : [])]
   return [
     `${colors.bold(`${names.base} against ${names.variant}`)} ${dot} ${config}`,
     `  ${style.mark(verdict)} ${result}`,

@@ -18,6 +18,7 @@ import {
   commandForTarget,
   constraintQualifier,
   coveredBudgets,
+  errorBudgetOf,
   findUnchecked,
   livenessGaps,
   livenessPassText,
@@ -220,7 +221,7 @@ export function searchPhrases(outcome: ExhaustOutcome, atMost: string): string[]
   const hasFaults = report !== undefined && modelKind(target.protocol).hasFaults
   return [
     ...extentPhrases(outcome, true),
-    ...(hasFaults ? [budgetsText(coveredBudgets(report.budgets, outcome), { atMost })] : []),
+    ...(hasFaults ? [budgetsText(coveredBudgets(report.budgets, outcome), { atMost }, errorBudgetOf(target))] : []),
   ]
 }
 

@@ -115,3 +115,31 @@ test('masks secrets, also where the value is cut', () => {
   const [, settings] = scopeOf(modelWith({ only: { password: 'postgres', db: { pwd: 'hunter' }, url } }), 'only')
   expect(settings).toMatch(/^password=\*\*\*, db={"pwd":"\*\*\*"}, url=postgres:\/\/u+:\*\*\*@/)
 })
+
+test('gives the budget of errors beside the faults, and not as a setting', () => {
+  const protocol = modelWith({ none: { errors: 0 }, one: { errors: 1 }, any: { errors: Infinity } })
+  expect(scopeOf(protocol, 'none')[0]).toBe('1 node; no faults')
+  expect(scopeOf(protocol, 'one')).toEqual(['1 node; at most 1 error per node'])
+  expect(scopeOf(protocol, 'none', 'one')).toEqual(['up to 1 node; at most 1 error per node'])
+  expect(scopeOf(protocol, 'any')).toEqual(['1 node; any number of errors'])
+  const crashing = modelWith({ only: { errors: 2 } }, { faults: () => ({ crash: 1 }) })
+  expect(scopeOf(crashing, 'only')).toEqual(['1 node; at most 1 crash and 2 errors per node'])
+})
+
+test.each([[[1]], [['timeout']], ['2'], [true], [0.5], [-1], [{ disk: 1 }]])(
+  'takes errors=%j for a setting',
+  (errors) => {
+    expect(scopeOf(modelWith({ only: { errors } }), 'only')).toEqual([
+      '1 node; no faults',
+      expect.stringMatching(/^errors=/),
+    ])
+  },
+)
+
+test('does not take a number of faults, nodes or operations for a budget of errors', () => {
+  const scopeWith = (options: { [option: string]: (config: { errors: number }) => unknown }) =>
+    scopeOf(modelWith({ only: { errors: 1 } }, options), 'only')
+  expect(scopeWith({ faults: ({ errors }) => ({ crash: errors }) })).toEqual(['1 node; at most 1 crash'])
+  expect(scopeWith({ cluster: ({ errors }) => ({ node: 2 * errors + 1 }) })).toEqual(['3 nodes; no faults', 'errors=1'])
+  expect(scopeWith({ workload: ({ errors }) => [Array(errors).fill(put)] })[0]).toMatch(/; no faults$/)
+})

@@ -3,10 +3,10 @@ import { listText } from '../../kernel/base/index.js'
 import { BUDGETS, type Budgets, catchModelError, modelKind } from '../../kernel/index.js'
 import { buildCluster, type Cluster, isBound } from '../../kernel/system/index.js'
 import { workloadCountOf } from '../../kernel/system/workload/index.js'
-import { limitsText } from '../../runner/check/wording/index.js'
+import { errorBudgetOf, limitsText } from '../../runner/check/wording/index.js'
 import { configName, type Target } from '../../runner/loading/index.js'
 import { count, workloadsText } from '../../traces/render/index.js'
-import { designSettings } from './settings.js'
+import { type DesignSetting, designSettings } from './settings.js'
 import { isSharedBy, settingsLines } from './settings-text.js'
 
 export interface CoveredSetting {
@@ -19,6 +19,7 @@ interface CoveredCluster {
   readonly target: Target
   readonly cluster: Cluster
   readonly budgets: Budgets
+  readonly errors: number
 }
 
 /** With more roles, the sentence gives only the number of nodes. */
@@ -30,7 +31,7 @@ export function scopeLines(covered: readonly CoveredSetting[]): string[] {
     if (budgets === undefined) return []
     const { protocol, config, workload } = target
     const cluster = catchModelError(() => buildCluster(protocol, { config, ...(workload && { workload }) }))
-    return cluster instanceof Error ? [] : [{ target, cluster, budgets }]
+    return cluster instanceof Error ? [] : [{ target, cluster, budgets, errors: errorBudgetOf(target) }]
   })
   if (known.length === 0) return []
   const sentence = modelKind(known[0]!.target.protocol).hasFaults ? [scopeSentence(known)] : []
@@ -58,8 +59,11 @@ function scopeSentence(known: readonly CoveredCluster[]): string {
   ]
   const clients = largest(({ cluster }) => cluster.clients.length)
   const limits = Object.fromEntries(BUDGETS.map((name) => [name, largest(({ budgets }) => budgets[name])])) as Budgets
-  const hasFaults = BUDGETS.some((name) => !isBound(name) && limits[name] > 0)
-  const events = [...(hasFaults ? [] : ['no faults']), limitsText(limits)].filter((text) => text !== '').join(', ')
+  const errors = largest((each) => each.errors)
+  const hasFaults = errors > 0 || BUDGETS.some((name) => !isBound(name) && limits[name] > 0)
+  const events = [...(hasFaults ? [] : ['no faults']), limitsText(limits, errors)]
+    .filter((text) => text !== '')
+    .join(', ')
   const parties = [...nodes, ...(clients === 0 ? [] : [clientsText(clients, known)])].join(', ')
   const caveat = narrower.size === known.length ? ', but no configuration combines all of these' : ''
   return `${narrower.size > 0 ? 'up to ' : ''}${parties}; ${events}${caveat}`
@@ -89,9 +93,10 @@ function namedRoles(known: readonly CoveredCluster[]): string[] | undefined {
 
 /** A number of nodes is left out if the sentence has it, unless it varies along with other settings, as with quorums. */
 function designLines(known: readonly CoveredCluster[]): string[] {
+  const isInSentence = ({ name }: DesignSetting): boolean => name === 'errors' && known.some(({ errors }) => errors > 0)
   const configs = known.map(({ target, cluster }) => ({
     config: configName(target),
-    settings: designSettings(target.protocol, cluster.config),
+    settings: designSettings(target.protocol, cluster.config).filter((each) => !isInSentence(each)),
   }))
   if (namedRoles(known) === undefined) return settingsLines(configs)
   const varying = configs.flatMap(({ settings }) => settings).filter((each) => !isSharedBy(configs, each))

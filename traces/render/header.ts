@@ -1,6 +1,7 @@
 /** Describes a trace's origin, fault budgets and initial state. */
 
 import { BUDGETS, eventDefinitionOf, eventOfBudget } from '../../kernel/base/events/index.js'
+import { errorsFieldOf } from '../../kernel/base/index.js'
 import { canonicalText, type Json } from '../../kernel/index.js'
 import { freeTimerFiredBy } from '../free-timers.js'
 import type { Trace, TraceNode } from '../trace.js'
@@ -214,7 +215,8 @@ export function budgetPhrases({ budgets, steps, machine, ...trace }: Trace): Phr
   })
   const [first, ...rest] = items
   const free = [...fired].map((timer) => phrase(`added timer ${timer} not counted`, 'dim'))
-  if (first === undefined) return [phrase('no faults allowed', 'dim'), ...free]
+  const onlyErrors = errorsFieldOf(trace.config.value) > 0 ? ' other than errors' : ''
+  if (first === undefined) return [phrase(`no faults${onlyErrors} allowed`, 'dim'), ...free]
   return [{ ...first, text: `budget used: ${first.text}` }, ...rest, ...free]
 }
 

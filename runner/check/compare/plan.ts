@@ -12,6 +12,7 @@ import { UsageError, unknownName } from '../../platform/errors.js'
 import { expectWritableFolder } from '../../platform/files.js'
 import type { CheckFlags } from '../options.js'
 import { runsPlan } from '../sampling-plan.js'
+import { errorBudgetOf } from '../wording/index.js'
 
 interface ComparedSide {
   readonly reference: ProtocolReference
@@ -46,6 +47,7 @@ export interface ComparisonPlan extends ReturnType<typeof runsPlan> {
   /** The targets as typed on the command line. */
   readonly words: SideNames
   readonly hasFaults: boolean
+  readonly errorBudgetIn: (config: string | object) => number
   /** See `isReversed`. */
   readonly isReversed: boolean
   /** The configurations that follow that of `pair`, and the runs of each. */
@@ -98,6 +100,7 @@ export async function comparisonPlan(
     names: { base: base.name, variant: variant.name },
     words: { base: word, variant: against },
     hasFaults: modelKind(base.protocol).hasFaults,
+    errorBudgetIn: (each) => errorBudgetOf({ protocol: base.protocol, config: each }),
     isReversed: isReversed(sides),
     further: { configs: further, runs: Math.ceil(runs.runs * share) },
     omitted: others

@@ -33,6 +33,8 @@ export interface Comparison {
   readonly steps: number
   /** Undefined if sampling stopped before the protocols were set up. */
   readonly budgets: Budgets | undefined
+  /** How many errors each node may report. */
+  readonly errors: number
   readonly found?: { readonly run: number; readonly side: SideName }
   /** Absent if shrinking did not finish. */
   readonly divergence?: Divergence
@@ -77,6 +79,7 @@ async function compareRuns(pool: WorkerPool, plan: ComparisonPlan, stop: Stop): 
     runs: sum(({ runs }) => runs),
     steps: sum(({ steps }) => steps),
     budgets: batches[0]?.budgets,
+    errors: plan.errorBudgetIn(pair.config),
   }
   if (found) {
     const job = pool.run({ type: 'divergence', pair, request: { seed, depth, ...found } })

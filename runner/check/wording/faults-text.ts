@@ -6,11 +6,12 @@ import type { Budgets } from '../../../kernel/index.js'
 import { budgetsJson } from '../../../kernel/system/index.js'
 
 /** For example `crash ≤ 1, drop without limit`. `budgets` is undefined if the cluster was never built. */
-export function budgetsText(budgets: Budgets | undefined, { atMost }: { readonly atMost: string }): string {
+export function budgetsText(budgets: Budgets | undefined, { atMost }: { readonly atMost: string }, errors = 0): string {
   if (budgets === undefined) return 'faults unknown'
   const limits = Object.entries(budgetsJson(budgets)).map(([name, limit]) =>
     limit === null ? `${name} without limit` : `${name} ${atMost} ${limit}`,
   )
+  if (errors > 0) limits.push(errors === Infinity ? 'errors without limit' : `errors ${atMost} ${errors} per node`)
   return limits.join(', ') || 'no faults'
 }
 
@@ -26,12 +27,14 @@ export const countOfBudget = (name: BudgetName, times: number): string =>
   `${times} ${eventOfBudget(name).budget.nouns[times === 1 ? 0 : 1]}`
 
 /** Example: `at most 1 crash and 5 timeouts, and any number of lost messages`. Empty if nothing is allowed. */
-export function limitsText(budgets: Budgets): string {
+export function limitsText(budgets: Budgets, errors = 0): string {
   const names = BUDGETS.filter((name) => budgets[name] > 0 && isMentioned(name))
   const finite = names.filter((name) => budgets[name] < Infinity).map((name) => countOfBudget(name, budgets[name]))
-  const unlimited = names.filter((name) => budgets[name] === Infinity)
+  const unlimited = names.filter((name) => budgets[name] === Infinity).map((name) => faultKindsText([name]))
+  if (errors === Infinity) unlimited.push('errors')
+  else if (errors > 0) finite.push(`${errors} ${errors === 1 ? 'error' : 'errors'} per node`)
   return [
     ...(finite.length === 0 ? [] : [`at most ${listText(finite)}`]),
-    ...(unlimited.length === 0 ? [] : [`any number of ${faultKindsText(unlimited)}`]),
+    ...(unlimited.length === 0 ? [] : [`any number of ${listText(unlimited)}`]),
   ].join(', and ')
 }

@@ -3,6 +3,7 @@
 export { assumptionPhrases } from './assumptions.js'
 export { beyondBoundsCommand, beyondBoundsText } from './beyond-bounds-text.js'
 export { commandForTarget, guidedCommand } from './commands.js'
+export { errorBudgetOf } from './error-budget.js'
 export { budgetsText, limitsText } from './faults-text.js'
 export { livenessGaps, livenessPassText } from './liveness-text.js'
 export { effortStep, livenessStep, type NextStep, obsoleteHint, proofStep } from './next-steps.js'

@@ -18,6 +18,7 @@ import { shellCommand } from '../../platform/shell-command.js'
 import type { ProvedScopeOutput } from '../result.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import { commandForTarget } from './commands.js'
+import { errorBudgetOf } from './error-budget.js'
 import { countOfBudget, faultKindsText } from './faults-text.js'
 
 const SHOWN_MAX = 3
@@ -73,7 +74,7 @@ function selectionFor(scope: ScopeSearch | ProvedScope, { suite, config }: Targe
 }
 
 /** Example: `with 1 crash and no timeout`. A restart goes without saying, unless there are fewer than crashes. */
-function scopeText(budgets: Budgets, declared: Budgets): string {
+function scopeText(budgets: Budgets, declared: Budgets, hasErrors: boolean): string {
   const isImplied = (name: BudgetName): boolean => {
     const event = eventOfBudget(name)
     return event.isImplied || (event.isRecovery && budgets[name] >= recoveriesNeeded(budgets, name))
@@ -82,7 +83,7 @@ function scopeText(budgets: Budgets, declared: Budgets): string {
   const lacksFaults = events.every(isBound) && BUDGETS.some((name) => !isBound(name) && declared[name] > 0)
   const sharesBound = budgets.freeTimers !== declared.freeTimers
   const parts = [
-    ...(lacksFaults ? ['no fault'] : []),
+    ...(lacksFaults ? [hasErrors ? 'no fault other than errors' : 'no fault'] : []),
     ...events.map((name) =>
       budgets[name] === Infinity ? `any number of ${faultKindsText([name])}` : countOfBudget(name, budgets[name]),
     ),
@@ -113,7 +114,10 @@ export function provedScopesText(outcome: TargetOutcome, isVerbose: boolean): st
   if (scopes.length === 0) return undefined
   const total = outcome.properties.filter((each) => !isReachability(each)).length
   const shown = isVerbose ? scopes : scopes.slice(0, SHOWN_MAX)
-  const texts = shown.map((scope) => scopeText(scope.budgets, outcome.budgets!) + qualifierOf(scope, total, outcome))
+  const hasErrors = errorBudgetOf(outcome.target) > 0
+  const texts = shown.map(
+    (scope) => scopeText(scope.budgets, outcome.budgets!, hasErrors) + qualifierOf(scope, total, outcome),
+  )
   const more = shown.length === scopes.length ? [] : [`in ${count(scopes.length - shown.length, 'more scope')}`]
   return `only ${[...texts, ...more].join(', or ')}`
 }
