@@ -17,6 +17,8 @@ const mayCommit = ({ unwilling }: Config): boolean => unwilling.length === 0
 const mayPrepare = ({ participants, unwilling, readOnly }: Config): boolean =>
   new Set([...unwilling, ...readOnly]).size < participants
 const mayLogCommit = (config: Config): boolean => mayCommit(config) && mayPrepare(config)
+/** With a single branch that wrote, a design may commit in one phase, and so never prepare, log or roll back. */
+const needsTwoPhases = ({ participants, readOnly }: Config): boolean => participants - new Set(readOnly).size > 1
 const mayBlockForever = (config: Config): boolean => permanentCrashes(config.faults) > 0 && mayPrepare(config)
 
 /** The participants that wrote something and have one of these statuses. A read-only branch may end in any way. */
@@ -137,7 +139,13 @@ const fails = (call: Call, isMade: (config: Config) => boolean) =>
   sometimes<View>(
     `a ${call} returns an error`,
     ({ nodes }) => [...nodes.coordinator, ...nodes.participant].some(({ failedCalls }) => failedCalls.includes(call)),
-    { only: (config) => config.errors > 0 && config.failingCalls.includes(call) && isMade(config) },
+    {
+      only: (config) =>
+        config.errors > 0 &&
+        config.failingCalls.includes(call) &&
+        isMade(config) &&
+        (call === 'commit' || needsTwoPhases(config)),
+    },
   )
 
 export const xaCommitSuite = catalogueSuite(
@@ -156,7 +164,7 @@ export const xaCommitSuite = catalogueSuite(
     lemma(recordIsKept),
     lemma(forgets),
     sometimes('the client is told commit', (view) => responses(view).includes('commit'), { only: mayCommit }),
-    sometimes('the client is told abort', (view) => responses(view).includes('abort')),
+    sometimes('the client is told abort', (view) => responses(view).includes('abort'), { only: needsTwoPhases }),
     fails('prepare', mayPrepare),
     fails('log write', mayLogCommit),
     fails('commit', mayLogCommit),
