@@ -30,7 +30,7 @@ const named = (view: View, ...statuses: Status[]): string => writers(view, ...st
 
 /** What the client was told. A design may report an abort as a failed operation, and an unknown outcome as `info`. */
 const responses = ({ history }: View): unknown[] =>
-  history.flatMap(({ type, value }) => (type === 'ok' ? [value] : type === 'fail' ? ['abort'] : []))
+  history.flatMap((event) => (event.type === 'ok' ? [event.value] : event.type === 'fail' ? ['abort'] : []))
 
 const isCommitted = (view: View): boolean => some(view, 'committed') || responses(view).includes('commit')
 const isCoordinatorUp = ({ ids, isUp }: View): boolean => isUp(ids.coordinator[0]!)
