@@ -20,8 +20,8 @@ export const LogRecord = Record({ decision: 'abort' as Decision, branches: Set<N
 
 const Coordinator = Record({
   log: null as ReturnType<typeof LogRecord> | null,
-  /** Set once a branch has been left to an operator. */
-  hasHazard: false,
+  /** What an operator is shown: `hazard` as soon as a branch is given up, and otherwise the decision, at the end. */
+  report: null as Decision | 'hazard' | null,
   failedCalls: List<Call>(),
   op: null as OpId | null,
   /** A decision stands for phase two. */
@@ -35,8 +35,9 @@ export type CoordinatorState = ReturnType<typeof Coordinator>
 /** Sends the decision to the unfinished branches. If none is left, answers the client and forgets the transaction. */
 export function announce(state: CoordinatorState, decision: Decision): Step<CoordinatorState> {
   if (state.unfinished.isEmpty()) {
-    const response = state.op === null ? [] : [complete(state.op, state.hasHazard ? 'hazard' : decision)]
-    const forgotten = state.merge({ log: null, op: null, phase: 'idle', awaitedVotes: Set() })
+    const report = state.report === 'hazard' ? 'hazard' : decision
+    const response = state.op === null ? [] : [complete(state.op, report)]
+    const forgotten = state.merge({ report, log: null, op: null, phase: 'idle', awaitedVotes: Set() })
     return next(forgotten, ...response, cancelTimer('votes'), cancelTimer('retry'))
   }
   const calls = [...state.unfinished].map((branch) => send(branch, { type: 'decide', decision }))
@@ -62,7 +63,7 @@ function logCommit(state: CoordinatorState, { config, rules }: Context<XaCommit>
 
 export const coordinator = role({
   init: () => Coordinator(),
-  durable: ['log', 'hasHazard', 'failedCalls'],
+  durable: ['log', 'report', 'failedCalls'],
   obsolete: ({ phase, log }, { type }) =>
     type === 'vote' ? phase !== 'voting' : type === 'finished' && phase === 'idle' && log === null,
   invoke: {
@@ -95,7 +96,7 @@ export const coordinator = role({
       if (reaction === 'retry') return next(state)
       const rest = state.merge({
         unfinished: unfinished.delete(from),
-        hasHazard: state.hasHazard || reaction === 'hazard',
+        report: reaction === 'hazard' ? 'hazard' : state.report,
       })
       return rest.unfinished.isEmpty() ? announce(rest, phase) : next(rest)
     },

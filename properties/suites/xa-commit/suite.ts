@@ -1,4 +1,4 @@
-/** Properties of XA transactions. The contract reads only the fate of the branches, the client's response and the hazard flag. */
+/** Properties of XA transactions. The contract reads only the fate of the branches, the client's response and the reported hazards. */
 import type { NodeId, ViewOf } from '../../../kernel/index.js'
 import { permanentCrashes } from '../../../models/index.js'
 import { type Call, type ParticipantState, xaCommit, xaVariants } from '../../../models/xa-commit/index.js'
@@ -100,7 +100,7 @@ const blocksOnlyWithoutCoordinator = finallyHolds<View>(
 )
 
 const reportsHazard = (view: View): boolean =>
-  view.nodes.coordinator.some(({ hasHazard }) => hasHazard) || responses(view).includes('hazard')
+  view.nodes.coordinator.some(({ report }) => report === 'hazard') || responses(view).includes('hazard')
 
 const noFalseAlarm = finallyHolds<View>(
   'a hazard is reported only if a branch needs repair',
