@@ -215,7 +215,9 @@ export function budgetPhrases({ budgets, steps, machine, ...trace }: Trace): Phr
   })
   const [first, ...rest] = items
   const free = [...fired].map((timer) => phrase(`added timer ${timer} not counted`, 'dim'))
-  const onlyErrors = errorsFieldOf(trace.config.value) > 0 ? ' other than errors' : ''
+  // A trace lacks the protocol, which would tell what `errors` means. An error, however, is always a choice.
+  const hasChoice = steps.some(({ event }) => 'choice' in event && event.choice !== undefined)
+  const onlyErrors = hasChoice && errorsFieldOf(trace.config.value) > 0 ? ' other than errors' : ''
   if (first === undefined) return [phrase(`no faults${onlyErrors} allowed`, 'dim'), ...free]
   return [{ ...first, text: `budget used: ${first.text}` }, ...rest, ...free]
 }
