@@ -136,6 +136,11 @@ test.each([[[1]], [['timeout']], ['2'], [true], [0.5], [-1], [{ disk: 1 }]])(
   },
 )
 
+test('keeps a list named errors among the settings, beside a configuration with a budget', () => {
+  const protocol = modelWith({ budget: { errors: 1 }, list: { errors: ['timeout'] } })
+  expect(scopeOf(protocol, 'budget', 'list').join(' ')).toContain('errors=["timeout"]')
+})
+
 test('does not take a number of faults, nodes or operations for a budget of errors', () => {
   const scopeWith = (options: { [option: string]: (config: { errors: number }) => unknown }) =>
     scopeOf(modelWith({ only: { errors: 1 } }, options), 'only')

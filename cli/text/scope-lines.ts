@@ -93,7 +93,9 @@ function namedRoles(known: readonly CoveredCluster[]): string[] | undefined {
 
 /** A number of nodes is left out if the sentence has it, unless it varies along with other settings, as with quorums. */
 function designLines(known: readonly CoveredCluster[]): string[] {
-  const isInSentence = ({ name }: DesignSetting): boolean => name === 'errors' && known.some(({ errors }) => errors > 0)
+  const hasErrors = known.some(({ errors }) => errors > 0)
+  const isInSentence = ({ name, value }: DesignSetting): boolean =>
+    hasErrors && name === 'errors' && typeof value === 'number'
   const configs = known.map(({ target, cluster }) => ({
     config: configName(target),
     settings: designSettings(target.protocol, cluster.config).filter((each) => !isInSentence(each)),
