@@ -1,6 +1,6 @@
 /** The transaction manager: it collects the votes, logs a commit, repeats phase two until it succeeds, and forgets. */
 import { List, Record, Set } from 'immutable'
-import type { Context, NodeId, OpId } from '../../kernel/index.js'
+import type { Context, NodeId, OpId, Transition } from '../../kernel/index.js'
 import {
   type Call,
   cancelTimer,
@@ -9,7 +9,6 @@ import {
   mayFail,
   next,
   role,
-  type Step,
   send,
   setTimer,
   type XaCommit,
@@ -33,7 +32,7 @@ const Coordinator = Record({
 export type CoordinatorState = ReturnType<typeof Coordinator>
 
 /** Sends the decision to the unfinished branches. If none is left, answers the client and forgets the transaction. */
-export function announce(state: CoordinatorState, decision: Decision): Step<CoordinatorState> {
+export function announce(state: CoordinatorState, decision: Decision): Transition<CoordinatorState> {
   if (state.unfinished.isEmpty()) {
     const report = state.report === 'hazard' ? 'hazard' : decision
     const response = state.op === null ? [] : [complete(state.op, report)]

@@ -1,7 +1,7 @@
 /** A resource manager with its driver. It holds one branch of the transaction, and never asks for the decision. */
 import { List, Record } from 'immutable'
-import type { NodeId } from '../../kernel/index.js'
-import { type Call, type Code, mayFail, next, role, type Step, send, setTimer, type Vote } from './vocabulary.js'
+import type { NodeId, Transition } from '../../kernel/index.js'
+import { type Call, type Code, mayFail, next, role, send, setTimer, type Vote } from './vocabulary.js'
 
 const Participant = Record({
   /** The last three say what became of the data. A caller cannot tell them apart, since the branch is forgotten. */
@@ -18,7 +18,7 @@ export const participant = role({
   durable: ['status', 'owner', 'failedCalls'],
   receive: {
     prepare(state, { from }, { self, config }) {
-      const reply = (after: ParticipantState, vote: Vote): Step<ParticipantState> => {
+      const reply = (after: ParticipantState, vote: Vote): Transition<ParticipantState> => {
         const isScanned = config.recovery === 'scan' && after.status === 'prepared'
         return next(after, send(from, { type: 'vote', vote }), ...(isScanned ? [setTimer('scan')] : []))
       }
@@ -33,7 +33,7 @@ export const participant = role({
       )
     },
     decide(state, { from, decision }, { config, rules }) {
-      const reply = (after: ParticipantState, code: Code): Step<ParticipantState> =>
+      const reply = (after: ParticipantState, code: Code): Transition<ParticipantState> =>
         next(after, send(from, { type: 'finished', code }))
       const isEarlyRollback = state.status === 'active' && decision === 'abort' && rules.rollsBackUnprepared
       if (state.status !== 'prepared' && !isEarlyRollback)

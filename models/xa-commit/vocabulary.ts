@@ -63,7 +63,6 @@ export interface XaCommit {
 export const { role, next, choose, send, setTimer, cancelTimer, complete, protocol } = vocabulary<XaCommit>()
 
 export type Config = XaCommit['config']
-export type Step<State> = Transition<XaCommit, State>
 
 interface Fallible {
   /** The calls that have failed at this node. It only counts against `errors`, so no decision may depend on it. */
@@ -76,10 +75,10 @@ export function mayFail<State extends Fallible>(
   call: Call,
   { errors, failingCalls }: Config,
   { before, after }: { before: State; after: State },
-  { onSuccess, onError }: Record<'onSuccess' | 'onError', (state: State) => Step<State>>,
+  { onSuccess, onError }: Record<'onSuccess' | 'onError', (state: State) => Transition<State>>,
 ) {
   if (before.failedCalls.size >= errors || !failingCalls.includes(call)) return onSuccess(after)
-  const failedAt = (state: State): Step<State> => onError(state.set('failedCalls', state.failedCalls.push(call)))
+  const failedAt = (state: State): Transition<State> => onError(state.set('failedCalls', state.failedCalls.push(call)))
   return choose({
     [`${call} succeeds`]: onSuccess(after),
     [`${call} fails before its effect`]: failedAt(before),
