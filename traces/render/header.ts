@@ -1,6 +1,7 @@
 /** Describes a trace's origin, fault budgets and initial state. */
 
 import { BUDGETS, eventDefinitionOf, eventOfBudget } from '../../kernel/base/events/index.js'
+import { errorsFieldOf } from '../../kernel/base/index.js'
 import { canonicalText, type Json } from '../../kernel/index.js'
 import { freeTimerFiredBy } from '../free-timers.js'
 import type { Trace, TraceNode } from '../trace.js'
@@ -214,7 +215,10 @@ export function budgetPhrases({ budgets, steps, machine, ...trace }: Trace): Phr
   })
   const [first, ...rest] = items
   const free = [...fired].map((timer) => phrase(`added timer ${timer} not counted`, 'dim'))
-  if (first === undefined) return [phrase('no faults allowed', 'dim'), ...free]
+  // A trace lacks the protocol, which would tell what `errors` means. An error, however, is always a choice.
+  const hasChoice = steps.some(({ event }) => 'choice' in event && event.choice !== undefined)
+  const onlyErrors = hasChoice && errorsFieldOf(trace.config.value) > 0 ? ' other than errors' : ''
+  if (first === undefined) return [phrase(`no faults${onlyErrors} allowed`, 'dim'), ...free]
   return [{ ...first, text: `budget used: ${first.text}` }, ...rest, ...free]
 }
 
