@@ -4,6 +4,7 @@ import type { Suite } from './kinds/suite-types.js'
 import { adlsGeoSuite } from './suites/adls-geo/suite.js'
 import { bigQuerySuite } from './suites/bigquery/suite.js'
 import { cassandraStoreSuite } from './suites/cassandra-store/suite.js'
+import { changeFeedSuite } from './suites/change-feed/suite.js'
 import { citusSuite } from './suites/citus/suite.js'
 import { cockroachDbSuite } from './suites/cockroachdb/suite.js'
 import { commitVisibilitySuite } from './suites/commit-visibility/suite.js'
@@ -70,6 +71,7 @@ export const catalogue: readonly Suite[] = [
   dynamoStoreSuite,
   cassandraStoreSuite,
   multiLeaderSuite,
+  changeFeedSuite,
   crdtStateSuite,
   crdtOperationsSuite,
   crdtDeltaSuite,

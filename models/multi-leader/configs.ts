@@ -125,6 +125,8 @@ export const addedConfigs = {
     clients: [[1, 1, 2].map((value) => ({ ...write(value, 1), at: 'leader' })), [{ ...read(1), at: 'leader' }]],
     faults: { crash: 1, restart: 1 },
   },
+  /** A leader must forward a sibling, even one that would lose to its own under last-write-wins. */
+  'ring-siblings': { ...ring, conflicts: 'siblings', clients: [[write(1, 1)], [write(2, 2)]] },
   ...generalConfigs,
 } satisfies Record<string, Config>
 

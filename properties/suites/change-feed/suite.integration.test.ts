@@ -1,0 +1,142 @@
+import { describe, expect, test } from 'vitest'
+import { protocolChecker } from '../../../explore/exhaustive/model/protocol-instance.js'
+import { isReachability } from '../../../kernel/base/property-kinds/index.js'
+import { type AnyProtocol, System, vocabularyOf } from '../../../kernel/index.js'
+import { type Config, changeFeed, idOf, type Request } from '../../../models/change-feed/index.js'
+import { describeSuite } from '../../../test/sampling.js'
+import { propertiesFor } from '../../index.js'
+import { changeFeedSuite } from './suite.js'
+
+const { variant, next, complete } = vocabularyOf(changeFeed)
+
+const CONVERGED = 'all leaders end with the same values'
+const VANISH = 'an overwritten or deleted value does not survive'
+const SURVIVE = 'a write is lost only to a later update, or to a concurrent one under last-write-wins'
+const COUNTED = 'every increment is counted once'
+
+const write = (at: number, value: number): Request => ({ f: 'write', key: 'x', value, at: `leader${at}` })
+const remove = (at: number): Request => ({ f: 'delete', key: 'x', at: `leader${at}` })
+const increment = (at: number): Request => ({ f: 'increment', value: 1, at: `leader${at}` })
+const configWith = (fields: Partial<Config>): Config => ({
+  ...changeFeed.definition.configs.pair!,
+  timeouts: 0,
+  ...fields,
+})
+
+/** The promises of the contract that some reachable state breaks. */
+function violated(protocol: AnyProtocol, fields: Partial<Config>): string[] {
+  const config = configWith(fields)
+  const contract = propertiesFor(changeFeedSuite, config).filter((each) => !each.lemma && !isReachability(each))
+  const search = protocolChecker(protocol, contract, { system: { config }, untilDecided: true })
+  const { findings } = search.run()
+  search.release()
+  expect(findings.flatMap(({ undecided }) => undecided ?? [])).toEqual([])
+  return findings.flatMap(({ property, length }) => (length === undefined ? [] : [property]))
+}
+
+const createdAgain = [[write(1, 1), remove(1), write(1, 2)], [write(2, 3)]]
+
+describe('the contract of change-feed', () => {
+  test.each<[string, AnyProtocol, Partial<Config>, string[]]>([
+    [
+      'a tie that each leader breaks in its own favour',
+      variant(changeFeed, 'no-tie-break', { rules: { isLater: (a, b) => a.generation > b.generation } }),
+      { clients: [[write(1, 1)], [write(2, 2)]] },
+      [CONVERGED],
+    ],
+    [
+      'leaders that agree on an overwritten value',
+      variant(changeFeed, 'oldest-wins', { rules: { isLater: (a, b) => idOf(a) < idOf(b) } }),
+      { clients: [[write(1, 1), write(1, 2)]] },
+      [VANISH, SURVIVE],
+    ],
+    [
+      'a deletion that is only acknowledged',
+      variant(changeFeed, 'no-deletion', {
+        leader: { invoke: { delete: (state, { id }) => next(state, complete(id)) } },
+      }),
+      { clients: [[write(1, 1), remove(1)]] },
+      [VANISH],
+    ],
+    [
+      "a new key that loses to another leader's deletion, which its own leader had seen",
+      variant(changeFeed, 'foreign-tombstone-wins', ({ rules }) => ({
+        rules: {
+          isLater: (a, b) =>
+            a.by !== b.by && (a.value === null || b.value === null) ? a.value === null : rules.isLater(a, b),
+        },
+      })),
+      { clients: [[write(1, 1), remove(1)], [write(2, 2)]] },
+      [SURVIVE],
+    ],
+    [
+      'leaders that agree on one of two siblings',
+      variant(changeFeed, 'drops-sibling', ({ leader }) => ({
+        leader: {
+          receive: {
+            changes: (state, batch, context) =>
+              leader.receive.changes(state, batch, {
+                ...context,
+                config: { ...context.config, conflicts: 'last-write-wins' },
+              }),
+          },
+        },
+      })),
+      { conflicts: 'siblings', clients: [[write(1, 1)], [write(2, 2)]] },
+      [SURVIVE],
+    ],
+    [
+      'an increment that is applied twice',
+      variant(changeFeed, 'doubles', ({ leader }) => ({
+        leader: {
+          invoke: {
+            increment: (state, request, context) => leader.invoke.increment(state, { ...request, value: 2 }, context),
+          },
+        },
+      })),
+      { clients: [[increment(1)]] },
+      [COUNTED],
+    ],
+  ])('rejects %s', (_, bug, fields, expected) => {
+    expect(violated(bug, fields).sort()).toEqual(expected.sort())
+    expect(violated(changeFeed, fields)).toEqual([])
+  })
+
+  test.each<[string, AnyProtocol]>([
+    [
+      'another tie-break',
+      variant(changeFeed, 'first-leader-wins', {
+        rules: { isLater: (a, b) => (a.generation === b.generation ? a.by < b.by : a.generation > b.generation) },
+      }),
+    ],
+    [
+      'a validation that refuses to create a key again, at every leader alike',
+      variant(changeFeed, 'deletion-is-final', {
+        rules: {
+          isValid: (revision, stored) =>
+            revision.value === null || !stored.some((old) => old.value === null && revision.replaces.has(idOf(old))),
+        },
+      }),
+    ],
+    [
+      'batches without the revisions that their receiver made',
+      variant(changeFeed, 'no-echo', {
+        rules: { served: (stored, { peer }) => stored.filter(({ by }) => by !== peer) },
+      }),
+    ],
+  ])('accepts %s', (_, design) => {
+    for (const conflicts of ['last-write-wins', 'siblings'] as const)
+      expect(violated(design, { conflicts, clients: createdAgain })).toEqual([])
+  })
+})
+
+test.each<[Partial<Config>, string]>([
+  [{ faults: { crash: 1 } }, 'expected a budget for restarts'],
+  [{ clients: [[write(1, 1)], [write(2, 1)]] }, 'to have different values, got x = 1 twice'],
+  [{ clients: [[{ f: 'delete', key: 'counter', at: 'leader1' }]] }, 'expected only increments of the key counter'],
+  [{ clients: [[write(3, 1)]] }, 'got leader3'],
+])('refuses the configuration %j', (fields, message) => {
+  expect(() => new System(changeFeed, { config: configWith(fields) })).toThrow(message)
+})
+
+describeSuite(changeFeedSuite, 60)
