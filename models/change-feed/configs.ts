@@ -60,6 +60,7 @@ const general: Config = {
 
 export const generalConfigs = {
   general,
+  'general-mesh': { ...general, links: 'mesh', conflicts: 'last-write-wins' },
   'general-ring': {
     ...general,
     links: 'ring',
@@ -81,6 +82,7 @@ export const configs = {
     errors: 1,
     timeouts: 1,
   },
+  restart: { ...pair, clients: [[write(1, 1), write(1, 2, 'y')]], faults: restart },
   'full-copy': { ...fullCopy, clients: [[write(1, 1)], [write(2, 2), remove(2)]] },
   counter: { ...fullCopy, clients: [[increment(1, 1)], [increment(2, 2)]] },
   chain,

@@ -31,9 +31,14 @@ export const checkpointAtEnd = variant(changeFeed, 'checkpoint-at-end', {
 /** The checkpoint moves past a batch that the peer failed to store. */
 export const skipsFailedBatch = variant(changeFeed, 'skips-failed-batch', { rules: { afterError: 'skip' } })
 
-/** A leader discards its rows before it loads a full copy, as a follower would. */
+/** A leader discards its rows before it loads a full copy, as a follower would (Snapchat/KeyDB#210). */
 export const copyReplacesRows = variant(changeFeed, 'copy-replaces-rows', {
   rules: { rowsAfterCopy: ({ copy }) => copy },
+})
+
+/** The rows of a full copy overwrite a leader's own, without a comparison (after Snapchat/KeyDB#366). */
+export const copyOverwritesRows = variant(changeFeed, 'copy-overwrites-rows', {
+  rules: { rowsAfterCopy: ({ own, copy }) => own.merge(copy) },
 })
 
 /** A full copy has only the keys that exist (Snapchat/KeyDB#442). */

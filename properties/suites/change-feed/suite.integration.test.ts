@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { protocolChecker } from '../../../explore/exhaustive/model/protocol-instance.js'
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, System, vocabularyOf } from '../../../kernel/index.js'
-import { type Config, changeFeed, idOf, type Request } from '../../../models/change-feed/index.js'
-import { describeSuite } from '../../../test/sampling.js'
+import { type Config, changeFeed, idOf, type Request, type Revision } from '../../../models/change-feed/index.js'
+import { describeSuite, sample } from '../../../test/sampling.js'
 import { propertiesFor } from '../../index.js'
 import { changeFeedSuite } from './suite.js'
 
@@ -13,6 +13,7 @@ const CONVERGED = 'all leaders end with the same values'
 const VANISH = 'an overwritten or deleted value does not survive'
 const SURVIVE = 'a write is lost only to a later update, or to a concurrent one under last-write-wins'
 const COUNTED = 'every increment is counted once'
+const INVENTED = 'a leader never invents a value'
 
 const write = (at: number, value: number): Request => ({ f: 'write', key: 'x', value, at: `leader${at}` })
 const remove = (at: number): Request => ({ f: 'delete', key: 'x', at: `leader${at}` })
@@ -45,10 +46,10 @@ describe('the contract of change-feed', () => {
       [CONVERGED],
     ],
     [
-      'leaders that agree on an overwritten value',
+      'a comparison that prefers the older revision',
       variant(changeFeed, 'oldest-wins', { rules: { isLater: (a, b) => idOf(a) < idOf(b) } }),
       { clients: [[write(1, 1), write(1, 2)]] },
-      [VANISH, SURVIVE],
+      [CONVERGED, VANISH, SURVIVE],
     ],
     [
       'a deletion that is only acknowledged',
@@ -67,7 +68,7 @@ describe('the contract of change-feed', () => {
         },
       })),
       { clients: [[write(1, 1), remove(1)], [write(2, 2)]] },
-      [SURVIVE],
+      [CONVERGED, SURVIVE],
     ],
     [
       'leaders that agree on one of two siblings',
@@ -95,7 +96,7 @@ describe('the contract of change-feed', () => {
         },
       })),
       { clients: [[increment(1)]] },
-      [COUNTED],
+      [COUNTED, INVENTED],
     ],
   ])('rejects %s', (_, bug, fields, expected) => {
     expect(violated(bug, fields).sort()).toEqual(expected.sort())
@@ -128,6 +129,24 @@ describe('the contract of change-feed', () => {
     for (const conflicts of ['last-write-wins', 'siblings'] as const)
       expect(violated(design, { conflicts, clients: createdAgain })).toEqual([])
   })
+})
+
+test.each<[string, number]>([
+  [INVENTED, 1],
+  ['a feed has no more changes than clients have made', 0],
+])("a change that echoes forever violates '%s' if it grows by %i", (property, growth) => {
+  const echo = variant(changeFeed, 'echo', ({ leader }) => ({
+    leader: {
+      receive: {
+        changes(state, batch, context) {
+          const asOwn = (old: Revision): Revision =>
+            old.merge({ by: context.self, generation: old.generation + 1, value: old.value! + growth })
+          return leader.receive.changes(state, { ...batch, rows: batch.rows.map((row) => row.map(asOwn)) }, context)
+        },
+      },
+    },
+  }))
+  expect([...sample(changeFeedSuite, { config: 'pair', runs: 1 }, echo).found.keys()]).toContain(property)
 })
 
 test.each<[Partial<Config>, string]>([

@@ -85,8 +85,9 @@ const writesSurvive = finallyHolds<View>(
   },
 )
 
-const totalOfIncrements = (view: View): number =>
-  latestValues(view, COUNTER).reduce<number>((total, value) => total + value!, 0)
+const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
+
+const totalOfIncrements = (view: View): number => sum(latestValues(view, COUNTER).map((value) => value ?? 0))
 
 const incrementsCount = finallyHolds<View>(
   'every increment is counted once',
@@ -96,6 +97,39 @@ const incrementsCount = finallyHolds<View>(
     explain: (view) => `The increments add up to ${totalOfIncrements(view)}. ${describeKey(view, COUNTER)}`,
   },
 )
+
+/** A counter may have any part of the increments, so only its range is known. */
+function isPossible(view: View, key: string, value: number): boolean {
+  const given = [...view.observers.updates.values()].flatMap((each) => (each.key === key ? (each.value ?? []) : []))
+  if (key !== COUNTER) return given.includes(value)
+  return value >= sum(given.filter((each) => each < 0)) && value <= sum(given.filter((each) => each > 0))
+}
+
+const inventedValues = (view: View) =>
+  keysOf(view).flatMap((key) =>
+    shownFor(view, key).flatMap(({ id, values }) =>
+      values.filter((value) => !isPossible(view, key, value)).map((value) => ({ id, key, value })),
+    ),
+  )
+
+/** Unlike the other promises, this one is also checked in a run that never ends, as when a change echoes and grows. */
+const nothingIsInvented = always<View>('a leader never invents a value', none(inventedValues), {
+  explain: (view) =>
+    inventedValues(view).map(
+      ({ id, key, value }) => `${id} shows ${key} = ${value}, which the updates of clients do not explain.`,
+    ),
+})
+
+const echoingLeaders = ({ nodes, ids, observers }: View): NodeId[] =>
+  ids.leader.filter((_, i) => nodes.leader[i]!.sequence > observers.updates.size)
+
+/** This is why replication ends. */
+const changesDoNotEcho = always<View>('a feed has no more changes than clients have made', none(echoingLeaders), {
+  explain: (view) =>
+    echoingLeaders(view).map(
+      (id) => `${id} has numbered an update more than once. A change that returns as a new one may circulate forever.`,
+    ),
+})
 
 /** Whether a leader has the revision, or one that makes it unnecessary. */
 function hasCaughtUp(view: View, id: NodeId, key: string, revision: Revision): boolean {
@@ -156,8 +190,10 @@ export const changeFeedSuite = catalogueSuite(
     replacedValuesVanish,
     writesSurvive,
     incrementsCount,
+    nothingIsInvented,
     everyClientGetsResponse<View>(),
     lemma(checkpointsAreTrue),
+    lemma(changesDoNotEcho),
     lemma(everyStep<View>('the sequence of a feed never goes back', neverDecreases('leader', 'sequence'))),
     sometimes<View>(
       'a write reaches every leader',
@@ -183,6 +219,7 @@ export const changeFeedSuite = catalogueSuite(
       pair: {},
       'created-again': {},
       unreliable: {},
+      restart: {},
       'full-copy': {},
       counter: {},
       chain: {},
@@ -232,6 +269,13 @@ export const changeFeedSuite = catalogueSuite(
         ...shownIn('full-copy'),
         about: 'a leader discards its rows when it loads a full copy, including writes that no peer has yet',
         fix: 'merge a full copy like any other batch',
+      },
+      {
+        variant: model.copyOverwritesRows,
+        caughtBy: replacedValuesVanish.name,
+        ...shownIn('full-copy'),
+        about: "the rows of a full copy overwrite a leader's own, even if those are newer",
+        fix: 'compare the revisions of each row, in a full copy as in a batch',
       },
       {
         variant: model.copyOmitsDeletions,

@@ -284,6 +284,7 @@ export const multiLeaderSuite = catalogueSuite(
       cart: {},
       // A stale read is found long before a lost write.
       ring: { without: ['linearizable'] },
+      'ring-siblings': {},
       'ring-broken': {},
       'all-to-all-broken': {},
       question: {},
