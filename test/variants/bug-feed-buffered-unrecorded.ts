@@ -49,4 +49,6 @@ const bufferedUnrecorded = variant(changeFeed, 'buffered-unrecorded', ({ leader 
   }
 })
 
-export const checks = suite(bufferedUnrecorded, propertiesOf(changeFeed))
+export const checks = suite(bufferedUnrecorded, propertiesOf(changeFeed), {
+  waived: { 'a peer has every change up to its checkpoint': 'a change may still be in the buffer' },
+})

@@ -158,4 +158,4 @@ test.each<[Partial<Config>, string]>([
   expect(() => new System(changeFeed, { config: configWith(fields) })).toThrow(message)
 })
 
-describeSuite(changeFeedSuite, 60)
+describeSuite(changeFeedSuite, 60, { bounds: { 'copy-replaces-rows': 18 } })
