@@ -18,7 +18,7 @@ const bufferedUnrecorded = variant(changeFeed, 'buffered-unrecorded', ({ leader 
     mapTransitions(result, ({ state, effects }) => next(state.set('bookkeeping', state.feed), ...effects))
   return {
     leader: {
-      durable: [...leader.durable.filter((field) => field !== 'feed'), 'buffer', 'bookkeeping'],
+      durable: [...leader.durable.filter((field: string) => field !== 'feed'), 'buffer', 'bookkeeping'],
       invoke: {
         write: (state, request, context) => recorded(leader.invoke.write(state, request, context)),
         delete: (state, request, context) => recorded(leader.invoke.delete(state, request, context)),
