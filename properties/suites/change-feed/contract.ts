@@ -29,7 +29,7 @@ const describeKey = (view: View, key: string): string =>
 const divergentKeys = (view: View): string[] =>
   keysOf(view).filter((key) => new Set(shownFor(view, key).map(({ values }) => values.join())).size > 1)
 
-export const converged = finallyHolds<View>('all leaders end with the same values', none(divergentKeys), {
+export const leadersConverge = finallyHolds<View>('all leaders end with the same values', none(divergentKeys), {
   explain: (view) => divergentKeys(view).map((key) => describeKey(view, key)),
 })
 

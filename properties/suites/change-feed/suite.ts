@@ -12,8 +12,8 @@ import { everyStep } from '../../kinds/step.js'
 import { everyClientGetsResponse } from '../../oracles/client-responses.js'
 import { lemma } from '../../oracles/lemma.js'
 import {
-  converged,
   incrementsCount,
+  leadersConverge,
   nothingIsInvented,
   registersOf,
   replacedValuesVanish,
@@ -53,7 +53,7 @@ const shownIn = (config: keyof typeof changeFeed.definition.configs & string) =>
 export const changeFeedSuite = catalogueSuite(
   changeFeed,
   [
-    converged,
+    leadersConverge,
     replacedValuesVanish,
     writesSurvive,
     incrementsCount,
@@ -96,28 +96,28 @@ export const changeFeedSuite = catalogueSuite(
     variants: [
       {
         variant: model.servesFirstWinner,
-        caughtBy: converged.name,
+        caughtBy: leadersConverge.name,
         ...shownIn('chain'),
         about: 'of the siblings in the first generation of a key, only the winner is sent',
         fix: 'send every leaf revision of a key',
       },
       {
         variant: model.servesOwnChanges,
-        caughtBy: converged.name,
+        caughtBy: leadersConverge.name,
         ...shownIn('chain'),
         about: 'a leader sends only the changes of its own clients, although the links are no mesh',
         fix: 'pass on merged changes too, or link every pair of leaders',
       },
       {
         variant: model.mergeNotNumbered,
-        caughtBy: converged.name,
+        caughtBy: leadersConverge.name,
         ...shownIn('chain'),
         about: 'a merged change gets no number in the feed, so it is never passed on',
         fix: 'number every change of a row, wherever it came from',
       },
       {
         variant: model.checkpointAtEnd,
-        caughtBy: converged.name,
+        caughtBy: leadersConverge.name,
         ...shownIn('pair'),
         about:
           'an acknowledgement moves the checkpoint to the end of the feed, past changes that were not in the batch',
@@ -125,7 +125,7 @@ export const changeFeedSuite = catalogueSuite(
       },
       {
         variant: model.skipsFailedBatch,
-        caughtBy: converged.name,
+        caughtBy: leadersConverge.name,
         ...shownIn('unreliable'),
         about: 'the checkpoint moves past a batch that the peer failed to store',
         fix: 'keep the checkpoint, and send the batch again',
@@ -167,7 +167,7 @@ export const changeFeedSuite = catalogueSuite(
       },
       {
         variant: model.validationDiffersAtPeer,
-        caughtBy: converged.name,
+        caughtBy: leadersConverge.name,
         ...shownIn('created-again'),
         about:
           'a key that is created again is validated as new at its leader, but against the tombstone at a peer, which refuses it',
