@@ -24,7 +24,7 @@ export interface Config {
   preVote: boolean
   /**
    * `log`: reads are appended to the log like writes. `read-index`: the leader confirms its leadership and reads from
-   * its state machine (thesis, section 6.4); requires `noOp`.
+   * its state machine (thesis, section 6.4); without `noOp`, a read waits until its leader has committed a write.
    */
   reads: 'log' | 'read-index'
   /**
@@ -133,6 +133,19 @@ export const addedConfigs = {
     reads: 'read-index',
     clients: [[write(0), write(0)], [read]],
     faults: { crash: 1, restart: 1 },
+    timeouts: 2,
+  },
+  /**
+   * A second leader serves a read. It has no no-op, since among two servers the response that confirms a read would also
+   * commit that entry, and so hide an outdated commit index.
+   */
+  'new-leader-reads': {
+    ...pair,
+    noOp: false,
+    heartbeats: false,
+    refusals: false,
+    reads: 'read-index',
+    clients: [[...at('server1', write(1)), ...at('server2', read)], at('server2', write(2))],
     timeouts: 2,
   },
 } satisfies Record<string, Config>

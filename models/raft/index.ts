@@ -27,5 +27,5 @@ export { appendEntries, electionTimeout, preVoted, requestVote } from './server.
 export { type Context, cancelTimer, complete, fail, isAlone, isMajority, next, protocol, type Raft, type Rules, role,
   rules, Server, type Step, send, setTimer } from './state.js'
 export { acknowledgesAtOnce, appliesRetries, commitGoesBack, commitsEarlierTerms, erasesOnStaleAppend, forgottenVote,
-  halfIsEnough, leaderVotes, logInMemory, matchIndexGoesBack, optimisticMatchIndex, readsWithoutAsking,
-  votesForOldLogs } from './variants.js'
+  halfIsEnough, leaderVotes, logInMemory, matchIndexGoesBack, optimisticMatchIndex, readsBeforeCommitting,
+  readsWithoutAsking, votesForOldLogs } from './variants.js'

@@ -74,5 +74,10 @@ export const readsWithoutAsking = variant(raft, 'reads-without-asking', {
   },
 })
 
+/** A new leader serves reads before it has committed an entry of its term (adjoint-io/raft#41, RedisLabs/redisraft#22). */
+export const readsBeforeCommitting = variant(raft, 'reads-before-committing', {
+  rules: { knowsCommitIndex: () => true },
+})
+
 /** A command that a clerk sent twice is applied twice. */
 export const appliesRetries = variant(raft, 'applies-retries', { rules: { isRepeated: () => false } })

@@ -2,10 +2,12 @@
 import { isolationLevels } from '../../../checkers/index.js'
 import type { ViewOf } from '../../../kernel/index.js'
 import { type Config, citus, configs, recoversActiveTransactions } from '../../../models/citus/index.js'
-import { ownerOf } from '../../../models/stores/index.js'
+import { type Append, appendsOf, ownerOf, stepsOf } from '../../../models/stores/index.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
-import { sometimes } from '../../kinds/property.js'
+import { always, none, sometimes } from '../../kinds/property.js'
+import { derived } from '../../oracles/derived.js'
 import { isolationLattice } from '../../oracles/lattices/index.js'
+import { lemma } from '../../oracles/lemma.js'
 import {
   expectationsFor,
   NO_LOSS,
@@ -37,9 +39,34 @@ const staleRisk = (config: Config): string | undefined =>
     ? 'a commit is acknowledged although a worker failed during COMMIT PREPARED, and that worker shows it only later'
     : undefined
 
-/** A worker may still hold an acknowledged write in a prepared transaction. */
+/**
+ * A worker may still hold a committed write in a prepared transaction, until recovery finishes it. An operator sees both,
+ * in the tables and in pg_prepared_xacts, so the contract reads them, and nothing of the coordinator.
+ */
 const retained = ({ nodes }: View): number[] =>
   nodes.worker.flatMap(({ rows, prepared }) => valuesOf(rows.concat(...prepared.values())))
+
+const appendsByTransaction = derived(({ clients }: Config): Append[][] =>
+  clients.flat().map(({ value }) => [...appendsOf(stepsOf(value))]),
+)
+
+/** A workload appends each value once, so the value identifies the append. */
+function findPartialCommit(view: View): string | undefined {
+  const committed = view.nodes.worker.flatMap(({ rows }) => valuesOf(rows))
+  for (const appends of appendsByTransaction(view.config)) {
+    const kept = appends.find(({ value }) => committed.includes(value))
+    const lost = kept && appends.find(({ value }) => !retained(view).includes(value))
+    if (lost)
+      return `The append of ${kept.value} to ${kept.key} is committed, but that of ${lost.value} to ${lost.key} in the same transaction is neither committed nor prepared.`
+  }
+  return undefined
+}
+
+/** It also covers a transaction whose client got no response, and it holds although queries can see half of one. */
+const commitsAtomically = always<View>('a transaction commits all of its writes or none', none(findPartialCommit), {
+  only: (config) => appendsByTransaction(config).some((appends) => appends.length > 1),
+  explain: (view) => findPartialCommit(view)!,
+})
 
 export const citusSuite = catalogueSuite(
   citus,
@@ -52,11 +79,14 @@ export const citusSuite = catalogueSuite(
       limitation: 'Citus reports a failed COMMIT PREPARED only as a warning, and reads do not wait for recovery',
     }),
     retainsAcknowledgedWrites<View>(retained),
+    commitsAtomically,
     readsWrittenValue<View>({ only: reachedIn() }),
-    sometimes<View>(
-      'recovery rolls back an abandoned transaction',
-      ({ inFlight }) => inFlight.some(({ message }) => message.type === 'rollback-prepared'),
-      { only: reachedIn('recovery') },
+    lemma(
+      sometimes<View>(
+        'recovery rolls back an abandoned transaction',
+        ({ inFlight }) => inFlight.some(({ message }) => message.type === 'rollback-prepared'),
+        { only: reachedIn('recovery') },
+      ),
     ),
   ],
   {

@@ -19,9 +19,12 @@ import { catalogueSuite } from '../../catalogue-suite.js'
 import { neverDecreases } from '../../kinds/node-steps.js'
 import { always, finallyHolds, forEachNode, none, sometimes } from '../../kinds/property.js'
 import { everyStep } from '../../kinds/step.js'
+import { lemma } from '../../oracles/lemma.js'
 import { answersLocally } from '../../oracles/responses.js'
 import { unlessWiped } from '../../oracles/wipes.js'
-import { crashStopBecause, hasAdditions, hasUpdates, removesOfOthers } from '../crdts/conditions.js'
+import { crashStopBecause, hasAdditions, hasUpdates, isSet, removesOfOthers } from '../crdts/conditions.js'
+import { crdtContract } from '../crdts/contract.js'
+import { listContract } from '../crdts/list-contract.js'
 import { crdtProperties } from '../crdts/promises.js'
 import { byMerging, monotonicState, twoReplicas } from '../crdts/shared.js'
 
@@ -30,6 +33,7 @@ const { sendsNewestDelta, countInMemory } = deltaVariants
 type View = ViewOf<typeof crdtDelta>
 
 const crdt = crdtProperties<View['nodes']['replica'][number], View['config']>(byMerging)
+const contract = crdtContract<View['nodes']['replica'][number], View['config']>(byMerging)
 
 type Config = View['config']
 
@@ -40,6 +44,28 @@ const deltaLostBecause = (config: Config): string | null | undefined => {
   if (config.faults.loss) return 'each delta is broadcast once, and a lost message is never retransmitted'
   return config.faults.crash ? null : undefined
 }
+
+/** Whether a set gains an element that no other operation adds or removes. */
+function addsLastingElement(config: Config): boolean {
+  const updates = config.clients.flat().flatMap((request) => ('value' in request ? [request] : []))
+  const isSole = (value: unknown) => updates.filter((other) => String(other.value) === String(value)).length === 1
+  return isSet(config) && updates.some(({ f, value }) => f === 'add' && isSole(value))
+}
+
+/** A lost delta may not show in the values: another update may have the same effect, or a third replica may forward it. */
+const ifDeltasArrive = {
+  remedies: [{ antiEntropy: 'causal' as const }],
+  refuted: (config: Config): string | null | undefined => {
+    const reason = sendsOnce(config) ? deltaLostBecause(config) : undefined
+    if (reason === undefined) return unknownIfListIsUnordered(config)
+    return config.replicas === 2 && addsLastingElement(config) ? reason : null
+  },
+}
+
+/** An insertion that arrives before its predecessor has no place in the list. */
+const unknownIfListIsUnordered = (config: Config): null | undefined =>
+  sendsOnce(config) && config.dataType === 'list' ? null : undefined
+
 const causalOrder = crdt.causalDelivery({
   remedies: [{ antiEntropy: 'causal' }],
   refuted: (config) => {
@@ -149,47 +175,66 @@ const addsTwoElements = ({ dataType, replicas, clients }: Config): boolean =>
 export const crdtDeltaSuite = catalogueSuite(
   crdtDelta,
   [
-    crdt.matchesReceivedUpdates({
-      remedies: [{ antiEntropy: 'causal' }],
-      refuted: (config) => {
-        if (!sendsOnce(config) || config.clients.flat().every(({ f }) => f !== 'remove')) return undefined
-        return config.replicas > 2 && removesOfOthers(config)
-          ? 'a removal can arrive before an addition that superseded the one it removes'
-          : null
-      },
-    }),
-    crdt.strongConvergence(),
-    monotonicState<View>(),
-    causalOrder,
-    crdt.eventualConvergence({
-      remedies: [{ antiEntropy: 'causal' }],
-      refuted: (config) => (sendsOnce(config) ? deltaLostBecause(config) : undefined),
-    }),
-    crdt.noLostUpdates({ remedies: [{ antiEntropy: 'causal' }], refuted: deltaLostBecause }),
-    acknowledgedDeltasApplied,
-    everyStep<View>("a replica's sequence number never decreases", unlessWiped(neverDecreases('replica', 'changes')), {
-      only: (config) => usesAcknowledgements(config) && hasAdditions(config),
-    }),
-    bufferIsExact,
-    allAcknowledged,
+    // The lemmas are exact, but assume each type's representation, and this way of numbering and buffering deltas.
+    lemma(
+      crdt.matchesReceivedUpdates({
+        remedies: [{ antiEntropy: 'causal' }],
+        refuted: (config) => {
+          if (!sendsOnce(config) || config.clients.flat().every(({ f }) => f !== 'remove')) return undefined
+          return config.replicas > 2 && removesOfOthers(config)
+            ? 'a removal can arrive before an addition that superseded the one it removes'
+            : null
+        },
+      }),
+    ),
+    lemma(crdt.strongConvergence()),
+    lemma(monotonicState<View>()),
+    lemma(causalOrder),
+    lemma(
+      crdt.eventualConvergence({
+        remedies: [{ antiEntropy: 'causal' }],
+        refuted: (config) => (sendsOnce(config) ? deltaLostBecause(config) : undefined),
+      }),
+    ),
+    lemma(crdt.noLostUpdates({ remedies: [{ antiEntropy: 'causal' }], refuted: deltaLostBecause })),
+    lemma(acknowledgedDeltasApplied),
+    lemma(
+      everyStep<View>(
+        "a replica's sequence number never decreases",
+        unlessWiped(neverDecreases('replica', 'changes')),
+        {
+          only: (config) => usesAcknowledgements(config) && hasAdditions(config),
+        },
+      ),
+    ),
+    lemma(bufferIsExact),
+    lemma(allAcknowledged),
+    contract.showsOwnUpdates({ remedies: [{ antiEntropy: 'causal' }], refuted: unknownIfListIsUnordered }),
+    contract.showsAllUpdates(ifDeltasArrive),
+    contract.valuesConverge(ifDeltasArrive),
+    ...listContract<View>(stateBased.list),
     answersLocally<View>(),
-    always<View>('every delta that is sent carries an update', (view) => !sendsEmptyDelta(view), {
-      only: addsTwoElements,
-      explain: () => 'A replica sent a delta although it had nothing to send.',
-    }),
-    sometimes('a message is smaller than the state of its sender', sendsPartOfState, { only: addsTwoElements }),
+    lemma(
+      always<View>('every delta that is sent carries an update', (view) => !sendsEmptyDelta(view), {
+        only: addsTwoElements,
+        explain: () => 'A replica sent a delta although it had nothing to send.',
+      }),
+    ),
+    lemma(sometimes('a message is smaller than the state of its sender', sendsPartOfState, { only: addsTwoElements })),
     sometimes(
       'replicas differ',
       ({ nodes }) => !nodes.replica.every(({ content }) => is(content, nodes.replica[0]!.content)),
       { only: (config) => config.replicas > 1 && hasUpdates(config) },
     ),
-    sometimes(
-      'deltas that all have acknowledged are collected',
-      ({ nodes }) => nodes.replica.some(({ deltas, changes }) => changes > 0 && deltas.size < changes),
-      {
-        title: 'acknowledged deltas are garbage-collected',
-        only: (config) => usesAcknowledgements(config) && config.replicas > 1 && hasUpdates(config),
-      },
+    lemma(
+      sometimes(
+        'deltas that all have acknowledged are collected',
+        ({ nodes }) => nodes.replica.some(({ deltas, changes }) => changes > 0 && deltas.size < changes),
+        {
+          title: 'acknowledged deltas are garbage-collected',
+          only: (config) => usesAcknowledgements(config) && config.replicas > 1 && hasUpdates(config),
+        },
+      ),
     ),
   ],
   {

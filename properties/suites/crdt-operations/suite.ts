@@ -21,23 +21,30 @@ import { neverDecreases } from '../../kinds/node-steps.js'
 import { always, forEachNode, sometimes } from '../../kinds/property.js'
 import { everyStep } from '../../kinds/step.js'
 import { consistencyLattice } from '../../oracles/lattices/index.js'
+import { lemma } from '../../oracles/lemma.js'
 import { answersLocally } from '../../oracles/responses.js'
 import { unlessWiped } from '../../oracles/wipes.js'
 import { canReadWritten } from '../../oracles/workload.js'
 import { hasAdditions, staleForAll } from '../crdts/conditions.js'
+import { crdtContract } from '../crdts/contract.js'
 import { NEEDS_COORDINATION } from '../crdts/limitations.js'
-import { crdtProperties } from '../crdts/promises.js'
+import { listContract } from '../crdts/list-contract.js'
+import { crdtProperties, type Replication } from '../crdts/promises.js'
 import { counterLevels, twoReplicas } from '../crdts/shared.js'
 
 const { removesUnseenAdditions, deliversTwice, inOrderOfSource, lastArrivalFirst, sendsOnce } = operationsVariants
 
 type View = ViewOf<typeof crdtOperations>
+type Replica = View['nodes']['replica'][number]
 
-const crdt = crdtProperties<View['nodes']['replica'][number], View['config']>({
+const byBroadcast: Replication<Replica, View['config']> = {
   shown: ({ content }, { config }) => operationBased[config.dataType].value(content),
   hasReached: ({ at, mark }, { delivered }) => Number(mark) <= delivered.get(at, 0),
-})
-/** A permanently crashed replica cannot retransmit lost messages. */
+}
+const crdt = crdtProperties(byBroadcast)
+const contract = crdtContract(byBroadcast)
+
+/** A permanently crashed replica cannot retransmit lost messages, and no other replica forwards its updates. */
 const unknownIfCrashStop = ({ faults }: View['config']): null | undefined =>
   permanentCrashes(faults) > 0 && faults.loss ? null : undefined
 
@@ -52,8 +59,6 @@ const hasCausalDependency = ({ clients }: View['config']): boolean =>
 /** Writes are never refused, so the second can always overtake the first. */
 const writesTwice = ({ clients }: View['config']): boolean =>
   clients.some((requests) => requests.filter(({ f }) => f === 'write').length > 1)
-
-type Replica = View['nodes']['replica'][number]
 
 /** Buffered updates that the replica has already applied, or whose causal past it has applied. */
 const needlesslyBuffered = ({ waiting, delivered }: Replica, { observers: { accepted } }: View) => {
@@ -87,11 +92,16 @@ const counters = counterLevels.map(({ name }) => name)
 export const crdtOperationsSuite = catalogueSuite(
   crdtOperations,
   [
-    matchesUpdates,
-    agree,
-    crdt.causalDelivery(),
-    converges,
-    nothingLost,
+    // The lemmas are exact, but read vector clocks and assume the shipped tie-breaks.
+    lemma(matchesUpdates),
+    lemma(agree),
+    lemma(crdt.causalDelivery()),
+    lemma(converges),
+    lemma(nothingLost),
+    contract.showsOwnUpdates(),
+    contract.showsAllUpdates({ refuted: unknownIfCrashStop }),
+    contract.valuesConverge({ refuted: unknownIfCrashStop }),
+    ...listContract<View>(operationBased.list),
     ...counterLevels,
     ...consistencyLattice<View>(
       (config) => {
@@ -103,16 +113,20 @@ export const crdtOperationsSuite = catalogueSuite(
       { limitation: NEEDS_COORDINATION },
     ),
     answersLocally<View>(),
-    buffersOnlyEarlyUpdates,
-    everyStep<View>("a replica's vector clock never decreases", unlessWiped(neverDecreases('replica', 'delivered')), {
-      only: hasAdditions,
-    }),
+    lemma(buffersOnlyEarlyUpdates),
+    lemma(
+      everyStep<View>("a replica's vector clock never decreases", unlessWiped(neverDecreases('replica', 'delivered')), {
+        only: hasAdditions,
+      }),
+    ),
     // With two replicas, an update can only wait for an earlier one of its own source.
-    sometimes(AWAITS_DEPENDENCIES, ({ nodes }) => nodes.replica.some(({ waiting }) => !waiting.isEmpty()), {
-      title: 'an update waits for its causal dependencies',
-      only: (config) =>
-        (config.replicas > 2 && hasCausalDependency(config)) || (config.replicas > 1 && writesTwice(config)),
-    }),
+    lemma(
+      sometimes(AWAITS_DEPENDENCIES, ({ nodes }) => nodes.replica.some(({ waiting }) => !waiting.isEmpty()), {
+        title: 'an update waits for its causal dependencies',
+        only: (config) =>
+          (config.replicas > 2 && hasCausalDependency(config)) || (config.replicas > 1 && writesTwice(config)),
+      }),
+    ),
   ],
   {
     summary:

@@ -34,16 +34,18 @@ import {
   reappearsBecause,
   staleForAll,
 } from '../crdts/conditions.js'
+import { crdtContract } from '../crdts/contract.js'
 import { NEEDS_COORDINATION } from '../crdts/limitations.js'
+import { listContract } from '../crdts/list-contract.js'
 import { crdtProperties } from '../crdts/promises.js'
 import { byMerging, counterLevels, monotonicState, twoReplicas } from '../crdts/shared.js'
-import { showsAllUpdates, showsOwnUpdates, valuesConverge } from './contract.js'
 
 const { sharedName, mergesByMaximum, noTieBreak, lastStateWins, contentInMemory } = stateVariants
 
 type View = ViewOf<typeof crdtState>
 
 const crdt = crdtProperties<View['nodes']['replica'][number], View['config']>(byMerging)
+const contract = crdtContract<View['nodes']['replica'][number], View['config']>(byMerging)
 
 const matchesUpdates = crdt.matchesReceivedUpdates()
 const converges = crdt.eventualConvergence()
@@ -111,9 +113,10 @@ export const crdtStateSuite = catalogueSuite(
     lemma(crdt.causalDelivery()),
     lemma(converges),
     lemma(nothingLost),
-    showsOwnUpdates,
-    showsAllUpdates,
-    valuesConverge,
+    contract.showsOwnUpdates(),
+    contract.showsAllUpdates(),
+    contract.valuesConverge(),
+    ...listContract<View>(stateBased.list),
     ...counterLevels,
     history('linearizable (set)', linearizable(specifications.set()), {
       only: (config) => isSet(config) && hasReadRequests(config),

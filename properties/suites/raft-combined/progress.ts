@@ -4,6 +4,7 @@ import type { Peer, Roster } from '../../../models/raft-combined/index.js'
 import { always, finallyHolds, none } from '../../kinds/property.js'
 import type { Property } from '../../kinds/property-types.js'
 import { everyStep } from '../../kinds/step.js'
+import { lemma } from '../../oracles/lemma.js'
 import { isAppliedWrite, pendingOperations } from '../raft/operations.js'
 import { isAtLeastAsRecent } from '../raft/safety.js'
 import {
@@ -181,11 +182,13 @@ export const finalProperties = [
     (config) => keepsReplicating(config) && config.clients.flat().length > 0,
     despiteLeaderTimers,
   ),
-  ofEachRunningServer(
-    'an unopposed candidate is elected',
-    findStuckCandidate,
-    (config) => winsElections(config) && holdsElections(config),
-    despiteLeaderTimers,
+  lemma(
+    ofEachRunningServer(
+      'an unopposed candidate is elected',
+      findStuckCandidate,
+      (config) => winsElections(config) && holdsElections(config),
+      despiteLeaderTimers,
+    ),
   ),
   ofEachRunningServer('a voter without a leader campaigns', findIdleVoter, holdsElections, {
     ignoredTimers: ({ checkQuorum }) => (checkQuorum ? ['checkQuorum'] : []),
@@ -195,21 +198,25 @@ export const finalProperties = [
     findIsolatedLeader,
     ({ checkQuorum, faults }) => checkQuorum && Boolean(faults.crash) && !faults.restart,
   ),
-  ofEachRunningServer('every write is synced', findUnsynced, ({ sync }) => sync !== 'before-sending', {
-    ...despiteLeaderTimers,
-    needsData: false,
-  }),
+  lemma(
+    ofEachRunningServer('every write is synced', findUnsynced, ({ sync }) => sync !== 'before-sending', {
+      ...despiteLeaderTimers,
+      needsData: false,
+    }),
+  ),
   ofEachRunningServer(
     'a transfer completes or is aborted',
     findEndlessTransfer,
     (config) => asks(config, 'transfer'),
     despiteLeaderTimers,
   ),
-  ofEachRunningServer(
-    'applied entries are compacted',
-    findUncompacted,
-    ({ snapshotCount }) => snapshotCount > 0,
-    despiteLeaderTimers,
+  lemma(
+    ofEachRunningServer(
+      'applied entries are compacted',
+      findUncompacted,
+      ({ snapshotCount }) => snapshotCount > 0,
+      despiteLeaderTimers,
+    ),
   ),
 ]
 
@@ -288,4 +295,4 @@ const writesAreAnswered = always<CombinedView>('an applied write is answered', n
  * Progress that a quiescent state no longer shows. With CheckQuorum a voter may have ignored a candidate, and a snapshot
  * may have replaced the entry that a client waits for.
  */
-export const immediateProgress = [votesAreRequested, votesAreGranted, writesAreAnswered]
+export const immediateProgress = [votesAreRequested, votesAreGranted, writesAreAnswered].map(lemma)

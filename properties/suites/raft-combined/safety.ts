@@ -11,6 +11,7 @@ import type { Past } from '../../kinds/past.js'
 import { always, forEachNode, history } from '../../kinds/property.js'
 import type { Property, PropertyOptions } from '../../kinds/property-types.js'
 import { derived } from '../../oracles/derived.js'
+import { lemma } from '../../oracles/lemma.js'
 import { type Reader, WithWholeLog, wholeLog } from '../raft/reader.js'
 import * as raft from '../raft/safety.js'
 
@@ -223,6 +224,10 @@ export const membershipIsLatest = ofEachServer(
   explainStaleMembership,
 )
 
+/** Designs differ in when an entry takes effect, but they agree once a server has applied its whole log. */
+const findUncommittedMembership = (server: Peer, view: CombinedView, id: NodeId): string | undefined =>
+  server.lastApplied === server.compacted.index + server.log.size ? findWrongMembership(server, view, id) : undefined
+
 /** Consecutive memberships have overlapping quorums if they share a set of voters or differ by one. */
 function findUnsafeChange(server: Peer, view: CombinedView, id: NodeId): string | undefined {
   if (server.role !== 'leader' || !view.isUp(id)) return undefined
@@ -243,11 +248,25 @@ function findUnsafeChange(server: Peer, view: CombinedView, id: NodeId): string 
   return unready && `${change}, although ${unready} had not caught up.`
 }
 
+/** The values that the committed entries up to `index` wrote. */
+const writtenUpTo = (index: number, view: CombinedView): List<number> =>
+  committed(view)
+    .take(index)
+    .flatMap(({ entry }) => (entry.type === 'write' ? [entry.value] : []))
+
+function findWrongValues({ database, lastApplied }: Peer, view: CombinedView, id: NodeId): string | undefined {
+  const written = writtenUpTo(lastApplied, view)
+  return !view.isUp(id) || database.values.equals(written)
+    ? undefined
+    : `${id} has applied ${lastApplied} entries, which wrote [${written.join(', ')}], but has [${database.values.join(', ')}].`
+}
+
 function findWrongDatabase(server: Peer, view: CombinedView, id: NodeId): string | undefined {
   const { compacted, saved, snapshotMembership, database, lastApplied, commitIndex } = server
-  const upTo = (index: number) => view.observers.ledger.committed.take(index).map(({ entry }) => entry)
-  const written = (index: number) => upTo(index).flatMap((entry) => (entry.type === 'write' ? [entry.value] : []))
-  const covered = upTo(compacted.index)
+  const written = (index: number) => writtenUpTo(index, view)
+  const covered = committed(view)
+    .take(compacted.index)
+    .map(({ entry }) => entry)
   const isSnapshotRight =
     covered.size === compacted.index &&
     saved.consistentIndex === compacted.index &&
@@ -339,21 +358,47 @@ function explainErasure(view: CombinedView, past: Past<CombinedView>): string[] 
 
 export const matchIndexIsOfThisIncarnation = raft.amend(raft.matchIndexIsTrue(reader), ifEntriesAreKept, explainErasure)
 
-export const safetyProperties = [
-  ofEachServer('committed entries survive any election', findElectableWithout, ifEntriesAreKept),
+const unlessDataIsLost = (property: Property<CombinedView>): Property<CombinedView> =>
+  raft.amend(property, ifDataIsKept)
+
+/** What clients and operators rely on. As in `raft`, that includes the guarantees of the paper's figure 3 about logs. */
+const contract: readonly Property<CombinedView>[] = [
   ...[
     raft.electionSafety,
-    raft.appendOnly,
     raft.logMatching(reader),
     raft.leaderCompleteness(reader),
     raft.stateMachineSafety(reader),
+  ].map(unlessDataIsLost),
+  ofEachServer(
+    'a server that has applied its whole log uses the committed membership',
+    findUncommittedMembership,
+    {
+      only: changesMembership,
+    },
+    explainStaleMembership,
+  ),
+  changesAreCommitted,
+  ofEachServer('a database holds the writes that its server has applied', findWrongValues, {
+    only: (config) => asks(config, 'write'),
+  }),
+  history<CombinedView>('linearizable', linearizable(registerWithOperators()), {
+    ...ifDataIsKept,
+    only: (config) => asks(config, 'read'),
+  }),
+]
+
+/** They assume majorities, memberships that take effect when appended, and this model's fields and messages. */
+const lemmas: readonly Property<CombinedView>[] = [
+  ofEachServer('committed entries survive any election', findElectableWithout, ifEntriesAreKept),
+  ...[
+    raft.appendOnly,
     raft.oneVote,
     raft.termMonotonic,
     raft.commitIndexMonotonic,
     raft.matchIndexMonotonic,
     raft.votesWereGranted(reader),
     raft.logTermsAreOrdered(reader),
-  ].map((property) => raft.amend<CombinedView>(property, ifDataIsKept)),
+  ].map(unlessDataIsLost),
   matchIndexIsOfThisIncarnation,
   ofEachServer('a leader has the votes of a quorum', findUnelectedLeader),
   ofEachServer('a leader commits an entry of its term that a quorum has', findUnbackedCommit, {
@@ -363,7 +408,6 @@ export const safetyProperties = [
   membershipIsLatest,
   ofEachServer('a leader tracks the progress of its members', findUntrackedMember),
   ofEachServer('membership changes in safe steps', findUnsafeChange, { only: changesMembership }),
-  changesAreCommitted,
   ofEachServer('databases and snapshots match the committed entries', findWrongDatabase),
   forbidLapse('an active leader is not disrupted', 'disruption', ({ preVote, checkQuorum }) => preVote || checkQuorum),
   forbidLapse('an unopposed pre-vote leads to an election', 'preVote', ({ preVote }) => preVote),
@@ -384,8 +428,6 @@ export const safetyProperties = [
   forbidLapse('a request is neither dropped nor repeated', 'request', ({ clients }) => clients.flat().length > 0),
   forbidLapse('a request is refused only for cause', 'refusal', ({ clients }) => clients.flat().length > 0),
   forbidLapse('an erased server starts afresh', 'erasure', (config) => asks(config, 'reset')),
-  history<CombinedView>('linearizable', linearizable(registerWithOperators()), {
-    ...ifDataIsKept,
-    only: (config) => asks(config, 'read'),
-  }),
 ]
+
+export const safetyProperties = [...lemmas.map(lemma), ...contract]

@@ -9,6 +9,7 @@ import {
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { sometimes } from '../../kinds/property.js'
 import type { Property } from '../../kinds/property-types.js'
+import { lemma } from '../../oracles/lemma.js'
 import { finalProperties, immediateProgress } from './progress.js'
 import {
   type CombinedView,
@@ -83,22 +84,26 @@ const witnesses = [
         ? config.timeouts >= config.members + 1 && (config.checkQuorum || config.members > 2)
         : config.timeouts > 0),
   ),
-  witness(
-    'a log is compacted',
-    ({ nodes }) => nodes.server.some(({ compacted }) => compacted.index > 0),
-    (config) => [1, 2].includes(config.snapshotCount) && spareTimeouts(config) > 0 && beginsWith(config, 'write'),
+  lemma(
+    witness(
+      'a log is compacted',
+      ({ nodes }) => nodes.server.some(({ compacted }) => compacted.index > 0),
+      (config) => [1, 2].includes(config.snapshotCount) && spareTimeouts(config) > 0 && beginsWith(config, 'write'),
+    ),
   ),
-  witness(
-    'a new member installs a snapshot',
-    // It has not yet received the entry that added it, so it cannot have taken the snapshot itself.
-    ({ nodes, config }) =>
-      nodes.server
-        .slice(config.members)
-        .some(({ compacted, membership }) => compacted.index > 0 && membership.index === 0),
-    (config) =>
-      config.snapshotCount === 2 &&
-      spareTimeouts(config) > 0 &&
-      beginsWith(config, 'write', `addLearner ${newcomer(config)}`),
+  lemma(
+    witness(
+      'a new member installs a snapshot',
+      // It has not yet received the entry that added it, so it cannot have taken the snapshot itself.
+      ({ nodes, config }) =>
+        nodes.server
+          .slice(config.members)
+          .some(({ compacted, membership }) => compacted.index > 0 && membership.index === 0),
+      (config) =>
+        config.snapshotCount === 2 &&
+        spareTimeouts(config) > 0 &&
+        beginsWith(config, 'write', `addLearner ${newcomer(config)}`),
+    ),
   ),
   witness(
     'a learner is promoted',
@@ -109,23 +114,27 @@ const witnesses = [
     },
     (config) => beginsWith(config, `addLearner ${newcomer(config)}`, `add ${newcomer(config)}`),
   ),
-  witness(
-    'a leader commits its own removal',
-    ({ observers }) =>
-      observers.ledger.committed.some(({ entry, by }) => entry.type === 'membership' && !entry.members.has(by)),
-    (config) => config.members > 1 && changesFreely(config) && beginsWith(config, 'remove server1'),
+  lemma(
+    witness(
+      'a leader commits its own removal',
+      ({ observers }) =>
+        observers.ledger.committed.some(({ entry, by }) => entry.type === 'membership' && !entry.members.has(by)),
+      (config) => config.members > 1 && changesFreely(config) && beginsWith(config, 'remove server1'),
+    ),
   ),
-  witness(
-    'joint consensus is entered and left',
-    (view) => {
-      const memberships = committedMemberships(view)
-      return memberships.some(({ outgoing }, i) => !outgoing.isEmpty() && i + 1 < memberships.length)
-    },
-    (config) =>
-      config.changes === 'joint' &&
-      config.members > 1 &&
-      changesFreely(config) &&
-      (beginsWith(config, 'remove server[12]') || beginsWith(config, `reconfigure .*${newcomer(config)}`)),
+  lemma(
+    witness(
+      'joint consensus is entered and left',
+      (view) => {
+        const memberships = committedMemberships(view)
+        return memberships.some(({ outgoing }, i) => !outgoing.isEmpty() && i + 1 < memberships.length)
+      },
+      (config) =>
+        config.changes === 'joint' &&
+        config.members > 1 &&
+        changesFreely(config) &&
+        (beginsWith(config, 'remove server[12]') || beginsWith(config, `reconfigure .*${newcomer(config)}`)),
+    ),
   ),
   witness(
     'the target of a transfer becomes leader',
@@ -143,26 +152,30 @@ const witnesses = [
     (config) =>
       config.checkQuorum && config.members > 1 && (config.elected || commits(config)) && spareTimeouts(config) > 1,
   ),
-  witness(
-    'a pre-vote leaves the leader in place',
-    ({ nodes: { server } }) =>
-      server.some(({ role }) => role === 'pre-candidate') &&
-      server.some(
-        ({ role, currentTerm }) => role === 'leader' && server.every((each) => each.currentTerm <= currentTerm),
-      ),
-    (config) => config.preVote && secondMayCampaign(config) && config.timeouts > 0,
+  lemma(
+    witness(
+      'a pre-vote leaves the leader in place',
+      ({ nodes: { server } }) =>
+        server.some(({ role }) => role === 'pre-candidate') &&
+        server.some(
+          ({ role, currentTerm }) => role === 'leader' && server.every((each) => each.currentTerm <= currentTerm),
+        ),
+      (config) => config.preVote && secondMayCampaign(config) && config.timeouts > 0,
+    ),
   ),
-  witness(
-    'a leader loses a committed entry that it had not synced',
-    ({ stateOf, observers }) => {
-      const { compacted, log, incarnation } = stateOf('server1')
-      const last = observers.ledger.committed.findLastIndex(({ by }) => by === 'server1') + 1
-      return incarnation === 0 && compacted.index + log.size < last
-    },
-    (config) =>
-      config.sync === 'leader-in-parallel' &&
-      Boolean(config.faults.unsynced && config.faults.crash) &&
-      beginsWith(config, 'write'),
+  lemma(
+    witness(
+      'a leader loses a committed entry that it had not synced',
+      ({ stateOf, observers }) => {
+        const { compacted, log, incarnation } = stateOf('server1')
+        const last = observers.ledger.committed.findLastIndex(({ by }) => by === 'server1') + 1
+        return incarnation === 0 && compacted.index + log.size < last
+      },
+      (config) =>
+        config.sync === 'leader-in-parallel' &&
+        Boolean(config.faults.unsynced && config.faults.crash) &&
+        beginsWith(config, 'write'),
+    ),
   ),
   witness(
     'an erased server rejoins and catches up',

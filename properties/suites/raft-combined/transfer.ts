@@ -1,6 +1,7 @@
 /** A leadership transfer succeeds unless something interferes. Aborting it would otherwise hide that it never can. Source: thesis, section 3.10. */
 import type { NodeId } from '../../../kernel/index.js'
 import { everyStep } from '../../kinds/step.js'
+import { lemma } from '../../oracles/lemma.js'
 import { isStableLeader, leaderTimers, membershipOf, ofEachRunningServer } from './progress.js'
 import { asks, type CombinedView, type Config, isSameIncarnation, votersOf } from './safety.js'
 
@@ -62,4 +63,4 @@ const targetTakesOver = everyStep<CombinedView>(
   },
 )
 
-export const transferProperties = [leaderHandsOver, targetTakesOver]
+export const transferProperties = [leaderHandsOver, lemma(targetTakesOver)]

@@ -128,6 +128,7 @@ export const raftExhaustive: ExhaustiveConfigs = {
   'deposed-leader': {},
   'deposed-reader': {},
   'deposed-writer': {},
+  'new-leader-reads': {},
   'stale-pre-candidate': {},
   'four-pre-votes': {},
 }
@@ -171,6 +172,7 @@ const ofBugs = {
       faults: { ...twoElections, ...reliable },
     },
   },
+  'reads-before-committing': { 'new-leader-reads': {} },
   'applies-retries': {
     'one-clerk': {
       fields: { servers: 2, refusals: false, first: 'server1', noOp: false, clients: [[write(1), write(2), read]] },

@@ -12,6 +12,7 @@ import {
   matchIndexGoesBack,
   optimisticMatchIndex,
   raft,
+  readsBeforeCommitting,
   readsWithoutAsking,
   votesForOldLogs,
 } from '../../../models/raft/index.js'
@@ -241,6 +242,14 @@ export const raftSuite = catalogueSuite(
         about: 'a deposed or newly elected leader serves a read from its local commit index',
         fix: 'commit an entry of the current term and confirm leadership with a majority before answering (ReadIndex)',
         exhaustive: raftBugSearches('reads-without-asking'),
+      },
+      {
+        variant: readsBeforeCommitting,
+        caughtBy: 'linearizable',
+        config: 'new-leader-reads',
+        about: 'a new leader serves a read before it knows which of its entries are committed, and misses a write',
+        fix: 'let reads wait until the leader has committed an entry of its own term',
+        exhaustive: raftBugSearches('reads-before-committing'),
       },
       {
         variant: appliesRetries,
