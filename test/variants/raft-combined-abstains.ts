@@ -10,7 +10,7 @@ const { variant } = vocabularyOf(raftCombined)
 
 const abstains = variant(raftCombined, 'abstains-after-restart', ({ server }) => ({
   server: {
-    durable: ['currentTerm', 'log', 'compacted', 'saved', 'snapshotMembership', 'incarnation'],
+    durable: ['currentTerm', 'role', 'log', 'compacted', 'saved', 'snapshotMembership', 'incarnation'],
     recover: (state, context) =>
       server.recover(state.set('votedFor', state.currentTerm > 0 ? context.self : null), context),
   },
