@@ -22,11 +22,12 @@ import { everyStep } from '../../kinds/step.js'
 import { lemma } from '../../oracles/lemma.js'
 import { answersLocally } from '../../oracles/responses.js'
 import { unlessWiped } from '../../oracles/wipes.js'
-import { crashStopBecause, hasAdditions, hasUpdates, isSet, removesOfOthers } from '../crdts/conditions.js'
+import { hasAdditions, hasUpdates, removesOfOthers } from '../crdts/conditions.js'
 import { crdtContract } from '../crdts/contract.js'
 import { listContract } from '../crdts/list-contract.js'
 import { crdtProperties } from '../crdts/promises.js'
 import { byMerging, monotonicState, twoReplicas } from '../crdts/shared.js'
+import { deltaLostBecause, ifDeltasArrive, sendsOnce, unknownIfListIsUnordered } from './conditions.js'
 
 const { sendsNewestDelta, countInMemory } = deltaVariants
 
@@ -36,35 +37,6 @@ const crdt = crdtProperties<View['nodes']['replica'][number], View['config']>(by
 const contract = crdtContract<View['nodes']['replica'][number], View['config']>(byMerging)
 
 type Config = View['config']
-
-const sendsOnce = ({ antiEntropy, replicas }: Config): boolean => antiEntropy === 'basic' && replicas > 1
-/** A delta is lost if its message is dropped or the replica crashes before sending it. */
-const deltaLostBecause = (config: Config): string | null | undefined => {
-  if (!sendsOnce(config) || !hasUpdates(config)) return crashStopBecause(config)
-  if (config.faults.loss) return 'each delta is broadcast once, and a lost message is never retransmitted'
-  return config.faults.crash ? null : undefined
-}
-
-/** Whether a set gains an element that no other operation adds or removes. */
-function addsLastingElement(config: Config): boolean {
-  const updates = config.clients.flat().flatMap((request) => ('value' in request ? [request] : []))
-  const isSole = (value: unknown) => updates.filter((other) => String(other.value) === String(value)).length === 1
-  return isSet(config) && updates.some(({ f, value }) => f === 'add' && isSole(value))
-}
-
-/** A lost delta may not show in the values: another update may have the same effect, or a third replica may forward it. */
-const ifDeltasArrive = {
-  remedies: [{ antiEntropy: 'causal' as const }],
-  refuted: (config: Config): string | null | undefined => {
-    const reason = sendsOnce(config) ? deltaLostBecause(config) : undefined
-    if (reason === undefined) return unknownIfListIsUnordered(config)
-    return config.replicas === 2 && addsLastingElement(config) ? reason : null
-  },
-}
-
-/** An insertion that arrives before its predecessor has no place in the list. */
-const unknownIfListIsUnordered = (config: Config): null | undefined =>
-  sendsOnce(config) && config.dataType === 'list' ? null : undefined
 
 const causalOrder = crdt.causalDelivery({
   remedies: [{ antiEntropy: 'causal' }],

@@ -1,14 +1,13 @@
 /**
- * Safety of Raft under membership changes, snapshots and lost writes. Source: Ongaro's thesis (2014), chapters 3 to 5.
- * Memberships and quorums are computed from the logs, and never by the model's own functions.
+ * Lemmas for the safety of Raft under membership changes, snapshots and lost writes. Source: Ongaro's thesis (2014),
+ * chapters 3 to 5. Memberships and quorums are computed from the logs, and never by the model's own functions.
  */
-import { List, type Map, Set } from 'immutable'
-import { linearizable, register } from '../../../checkers/index.js'
+import { type List, type Map, Set } from 'immutable'
 import type { NodeId, ViewOf } from '../../../kernel/index.js'
 import type { Entry, Log } from '../../../models/raft/index.js'
 import { type Peer, Roster, type raftCombined } from '../../../models/raft-combined/index.js'
 import type { Past } from '../../kinds/past.js'
-import { always, forEachNode, history } from '../../kinds/property.js'
+import { always, forEachNode } from '../../kinds/property.js'
 import type { Property, PropertyOptions } from '../../kinds/property-types.js'
 import { derived } from '../../oracles/derived.js'
 import { lemma } from '../../oracles/lemma.js'
@@ -70,7 +69,7 @@ class WithoutErased extends WithWholeLog<Peer, CombinedView> {
 }
 
 const committed = ({ observers }: CombinedView) => observers.ledger.committed
-const reader: Reader<CombinedView> = {
+export const reader: Reader<CombinedView> = {
   server: (state, id, view) => new WithoutErased(state, id, view, committed),
   committed,
 }
@@ -80,16 +79,16 @@ export const committedMemberships = ({ observers }: CombinedView): Roster[] =>
 
 export const asks = ({ clients }: Config, ...names: readonly string[]): boolean =>
   clients.flat().some(({ f }) => names.includes(f))
-const changesMembership = (config: Config): boolean =>
+export const changesMembership = (config: Config): boolean =>
   asks(config, 'add', 'addLearner', 'remove', 'reconfigure', 'rejoin')
 
 const losesUnsynced = ({ sync, faults }: Config): boolean => sync === 'background' && Boolean(faults.unsynced)
 /** Whether a server can forget what it has acknowledged and keep its identity. Raft then guarantees nothing. */
 export const losesData = (config: Config): boolean => Boolean(config.faults.wipe) || losesUnsynced(config)
-const ifDataIsKept = { refuted: (config: Config) => (losesData(config) ? null : undefined) }
+export const ifDataIsKept = { refuted: (config: Config) => (losesData(config) ? null : undefined) }
 
 /** Builds an invariant of each server from a function that describes its violation. */
-function ofEachServer(
+export function ofEachServer(
   name: string,
   find: (server: Peer, view: CombinedView, id: NodeId) => string | undefined,
   options: PropertyOptions<CombinedView> = {},
@@ -187,7 +186,7 @@ function findCampaigningOutsider(server: Peer, view: CombinedView, id: NodeId): 
     : `${id} is ${server.role} in term ${server.currentTerm}, but not a voter in its own log (${membershipText(latest)}).`
 }
 
-function findWrongMembership(server: Peer, view: CombinedView, id: NodeId): string | undefined {
+export function findWrongMembership(server: Peer, view: CombinedView, id: NodeId): string | undefined {
   const latest = membershipIn(fullLog(server, view), view)
   if (!view.isUp(id) || server.membership.equals(latest)) return undefined
   return `${id} acts on ${membershipText(server.membership)}, but its snapshot and log say ${membershipText(latest)}.`
@@ -203,7 +202,7 @@ function findUntrackedMember(server: Peer, view: CombinedView, id: NodeId): stri
   )
 }
 
-function explainStaleMembership(view: CombinedView, past: Past<CombinedView>): string[] {
+export function explainStaleMembership(view: CombinedView, past: Past<CombinedView>): string[] {
   const id = view.ids.server.find((each) => findWrongMembership(view.stateOf(each), view, each) !== undefined)!
   const { membership, compacted } = view.stateOf(id)
   const winner = view.observers.ledger.committed.get(membership.index - 1)?.entry
@@ -223,10 +222,6 @@ export const membershipIsLatest = ofEachServer(
   {},
   explainStaleMembership,
 )
-
-/** Designs differ in when an entry takes effect, but they agree once a server has applied its whole log. */
-const findUncommittedMembership = (server: Peer, view: CombinedView, id: NodeId): string | undefined =>
-  server.lastApplied === server.compacted.index + server.log.size ? findWrongMembership(server, view, id) : undefined
 
 /** Consecutive memberships have overlapping quorums if they share a set of voters or differ by one. */
 function findUnsafeChange(server: Peer, view: CombinedView, id: NodeId): string | undefined {
@@ -249,17 +244,10 @@ function findUnsafeChange(server: Peer, view: CombinedView, id: NodeId): string 
 }
 
 /** The values that the committed entries up to `index` wrote. */
-const writtenUpTo = (index: number, view: CombinedView): List<number> =>
+export const writtenUpTo = (index: number, view: CombinedView): List<number> =>
   committed(view)
     .take(index)
     .flatMap(({ entry }) => (entry.type === 'write' ? [entry.value] : []))
-
-function findWrongValues({ database, lastApplied }: Peer, view: CombinedView, id: NodeId): string | undefined {
-  const written = writtenUpTo(lastApplied, view)
-  return !view.isUp(id) || database.values.equals(written)
-    ? undefined
-    : `${id} has applied ${lastApplied} entries, which wrote [${written.join(', ')}], but has [${database.values.join(', ')}].`
-}
 
 function findWrongDatabase(server: Peer, view: CombinedView, id: NodeId): string | undefined {
   const { compacted, saved, snapshotMembership, database, lastApplied, commitIndex } = server
@@ -285,45 +273,6 @@ function findWrongDatabase(server: Peer, view: CombinedView, id: NodeId): string
   return `The entries up to ${commitIndex} wrote [${written(commitIndex).join(', ')}]. ${id} has applied ${lastApplied}, and has [${database.values.join(', ')}].`
 }
 
-/** Whether `after` differs from `before` in exactly what the operation asks for. */
-function fulfils(before: Roster, after: Roster, f: string, value: unknown, ids: readonly NodeId[]): boolean {
-  const standing = ({ members, learners }: Roster, id: NodeId) =>
-    `${members.has(id) ? 'voter' : ''}${learners.has(id) ? 'learner' : ''}`
-  return ids.every((id) => {
-    const [was, is] = [standing(before, id), standing(after, id)]
-    const isNamed = [value].flat().includes(id)
-    const rejoins = isNamed && f === 'rejoin' ? 1 : 0
-    if (after.incarnations.get(id, 0) !== before.incarnations.get(id, 0) + rejoins) return false
-    if (!isNamed) return is === (f === 'reconfigure' && was === 'voter' ? '' : was)
-    if (f === 'add' || f === 'reconfigure') return is === 'voter'
-    return f === 'remove' ? is === '' : was === '' && is === 'learner'
-  })
-}
-
-function findUnfulfilledChange(view: CombinedView) {
-  const results = committedMemberships(view).filter(({ outgoing }) => outgoing.isEmpty())
-  const initial = membershipIn(List(), view)
-  return view.history.find(
-    ({ type, f, value }) =>
-      type === 'ok' &&
-      !['read', 'write', 'transfer', 'reset'].includes(f) &&
-      !results.some((after, i) => fulfils(results[i - 1] ?? initial, after, f, value, view.ids.server)),
-  )
-}
-
-const changesAreCommitted = always<CombinedView>(
-  'an acknowledged membership change is committed',
-  (view) => findUnfulfilledChange(view) === undefined,
-  {
-    ...ifDataIsKept,
-    only: changesMembership,
-    explain: (view) => {
-      const { f, value } = findUnfulfilledChange(view)!
-      return `The operation ${f} ${value} succeeded, but no committed change has exactly that effect.`
-    },
-  },
-)
-
 function forbidLapse(name: string, what: string, only: (config: Config) => boolean): Property<CombinedView> {
   const found = ({ observers }: CombinedView) => observers.lapses.found.filter((lapse) => lapse.what === what)
   return always<CombinedView>(name, (view) => found(view).isEmpty(), {
@@ -331,15 +280,6 @@ function forbidLapse(name: string, what: string, only: (config: Config) => boole
     only,
     explain: (view) => [...found(view)].map(({ told }) => told),
   })
-}
-
-/** A register on which the operator's requests have no effect. */
-function registerWithOperators() {
-  const specification = register()
-  const noEffect = { kind: 'write', step: (state: unknown) => state } as const
-  const names = ['add', 'addLearner', 'remove', 'reconfigure', 'rejoin', 'transfer', 'reset']
-  const operations = { ...Object.fromEntries(names.map((name) => [name, noEffect])), ...specification.operations }
-  return { ...specification, operations }
 }
 
 /** Describes a reply that the leader credited to the wrong incarnation of a server. */
@@ -358,34 +298,8 @@ function explainErasure(view: CombinedView, past: Past<CombinedView>): string[] 
 
 export const matchIndexIsOfThisIncarnation = raft.amend(raft.matchIndexIsTrue(reader), ifEntriesAreKept, explainErasure)
 
-const unlessDataIsLost = (property: Property<CombinedView>): Property<CombinedView> =>
+export const unlessDataIsLost = (property: Property<CombinedView>): Property<CombinedView> =>
   raft.amend(property, ifDataIsKept)
-
-/** What clients and operators rely on. As in `raft`, that includes the guarantees of the paper's figure 3 about logs. */
-const contract: readonly Property<CombinedView>[] = [
-  ...[
-    raft.electionSafety,
-    raft.logMatching(reader),
-    raft.leaderCompleteness(reader),
-    raft.stateMachineSafety(reader),
-  ].map(unlessDataIsLost),
-  ofEachServer(
-    'a server that has applied its whole log uses the committed membership',
-    findUncommittedMembership,
-    {
-      only: changesMembership,
-    },
-    explainStaleMembership,
-  ),
-  changesAreCommitted,
-  ofEachServer('a database holds the writes that its server has applied', findWrongValues, {
-    only: (config) => asks(config, 'write'),
-  }),
-  history<CombinedView>('linearizable', linearizable(registerWithOperators()), {
-    ...ifDataIsKept,
-    only: (config) => asks(config, 'read'),
-  }),
-]
 
 /** They assume majorities, memberships that take effect when appended, and this model's fields and messages. */
 const lemmas: readonly Property<CombinedView>[] = [
@@ -430,4 +344,4 @@ const lemmas: readonly Property<CombinedView>[] = [
   forbidLapse('an erased server starts afresh', 'erasure', (config) => asks(config, 'reset')),
 ]
 
-export const safetyProperties = [...lemmas.map(lemma), ...contract]
+export const safetyLemmas = lemmas.map(lemma)

@@ -10,6 +10,7 @@ import { catalogueSuite } from '../../catalogue-suite.js'
 import { sometimes } from '../../kinds/property.js'
 import type { Property } from '../../kinds/property-types.js'
 import { lemma } from '../../oracles/lemma.js'
+import { safetyContract } from './contract.js'
 import { finalProperties, immediateProgress } from './progress.js'
 import {
   type CombinedView,
@@ -17,7 +18,7 @@ import {
   committedMemberships,
   matchIndexIsOfThisIncarnation,
   membershipIsLatest,
-  safetyProperties,
+  safetyLemmas,
 } from './safety.js'
 import { transferProperties } from './transfer.js'
 
@@ -265,7 +266,7 @@ const provable = Object.keys(configs).filter((name) => name !== 'all-features' &
 
 export const raftCombinedSuite = catalogueSuite(
   raftCombined,
-  [...safetyProperties, ...finalProperties, ...immediateProgress, ...transferProperties, ...witnesses],
+  [...safetyLemmas, ...safetyContract, ...finalProperties, ...immediateProgress, ...transferProperties, ...witnesses],
   {
     summary:
       'snapshots, joint consensus, learners, leadership transfer, CheckQuorum, pre-vote, unsynced writes and erased servers, in any combination',
