@@ -1,16 +1,16 @@
 /**
- * Safety of Raft under membership changes, snapshots and lost writes. Source: Ongaro's thesis (2014), chapters 3 to 5.
- * Memberships and quorums are computed from the logs, and never by the model's own functions.
+ * Lemmas for the safety of Raft under membership changes, snapshots and lost writes. Source: Ongaro's thesis (2014),
+ * chapters 3 to 5. Memberships and quorums are computed from the logs, and never by the model's own functions.
  */
-import { List, type Map, Set } from 'immutable'
-import { linearizable, register } from '../../../checkers/index.js'
+import { type List, type Map, Set } from 'immutable'
 import type { NodeId, ViewOf } from '../../../kernel/index.js'
 import type { Entry, Log } from '../../../models/raft/index.js'
 import { type Peer, Roster, type raftCombined } from '../../../models/raft-combined/index.js'
 import type { Past } from '../../kinds/past.js'
-import { always, forEachNode, history } from '../../kinds/property.js'
+import { always, forEachNode } from '../../kinds/property.js'
 import type { Property, PropertyOptions } from '../../kinds/property-types.js'
 import { derived } from '../../oracles/derived.js'
+import { lemma } from '../../oracles/lemma.js'
 import { type Reader, WithWholeLog, wholeLog } from '../raft/reader.js'
 import * as raft from '../raft/safety.js'
 
@@ -69,7 +69,7 @@ class WithoutErased extends WithWholeLog<Peer, CombinedView> {
 }
 
 const committed = ({ observers }: CombinedView) => observers.ledger.committed
-const reader: Reader<CombinedView> = {
+export const reader: Reader<CombinedView> = {
   server: (state, id, view) => new WithoutErased(state, id, view, committed),
   committed,
 }
@@ -79,16 +79,16 @@ export const committedMemberships = ({ observers }: CombinedView): Roster[] =>
 
 export const asks = ({ clients }: Config, ...names: readonly string[]): boolean =>
   clients.flat().some(({ f }) => names.includes(f))
-const changesMembership = (config: Config): boolean =>
+export const changesMembership = (config: Config): boolean =>
   asks(config, 'add', 'addLearner', 'remove', 'reconfigure', 'rejoin')
 
 const losesUnsynced = ({ sync, faults }: Config): boolean => sync === 'background' && Boolean(faults.unsynced)
 /** Whether a server can forget what it has acknowledged and keep its identity. Raft then guarantees nothing. */
 export const losesData = (config: Config): boolean => Boolean(config.faults.wipe) || losesUnsynced(config)
-const ifDataIsKept = { refuted: (config: Config) => (losesData(config) ? null : undefined) }
+export const ifDataIsKept = { refuted: (config: Config) => (losesData(config) ? null : undefined) }
 
 /** Builds an invariant of each server from a function that describes its violation. */
-function ofEachServer(
+export function ofEachServer(
   name: string,
   find: (server: Peer, view: CombinedView, id: NodeId) => string | undefined,
   options: PropertyOptions<CombinedView> = {},
@@ -186,7 +186,7 @@ function findCampaigningOutsider(server: Peer, view: CombinedView, id: NodeId): 
     : `${id} is ${server.role} in term ${server.currentTerm}, but not a voter in its own log (${membershipText(latest)}).`
 }
 
-function findWrongMembership(server: Peer, view: CombinedView, id: NodeId): string | undefined {
+export function findWrongMembership(server: Peer, view: CombinedView, id: NodeId): string | undefined {
   const latest = membershipIn(fullLog(server, view), view)
   if (!view.isUp(id) || server.membership.equals(latest)) return undefined
   return `${id} acts on ${membershipText(server.membership)}, but its snapshot and log say ${membershipText(latest)}.`
@@ -202,7 +202,7 @@ function findUntrackedMember(server: Peer, view: CombinedView, id: NodeId): stri
   )
 }
 
-function explainStaleMembership(view: CombinedView, past: Past<CombinedView>): string[] {
+export function explainStaleMembership(view: CombinedView, past: Past<CombinedView>): string[] {
   const id = view.ids.server.find((each) => findWrongMembership(view.stateOf(each), view, each) !== undefined)!
   const { membership, compacted } = view.stateOf(id)
   const winner = view.observers.ledger.committed.get(membership.index - 1)?.entry
@@ -243,11 +243,18 @@ function findUnsafeChange(server: Peer, view: CombinedView, id: NodeId): string 
   return unready && `${change}, although ${unready} had not caught up.`
 }
 
+/** The values that the committed entries up to `index` wrote. */
+export const writtenUpTo = (index: number, view: CombinedView): List<number> =>
+  committed(view)
+    .take(index)
+    .flatMap(({ entry }) => (entry.type === 'write' ? [entry.value] : []))
+
 function findWrongDatabase(server: Peer, view: CombinedView, id: NodeId): string | undefined {
   const { compacted, saved, snapshotMembership, database, lastApplied, commitIndex } = server
-  const upTo = (index: number) => view.observers.ledger.committed.take(index).map(({ entry }) => entry)
-  const written = (index: number) => upTo(index).flatMap((entry) => (entry.type === 'write' ? [entry.value] : []))
-  const covered = upTo(compacted.index)
+  const written = (index: number) => writtenUpTo(index, view)
+  const covered = committed(view)
+    .take(compacted.index)
+    .map(({ entry }) => entry)
   const isSnapshotRight =
     covered.size === compacted.index &&
     saved.consistentIndex === compacted.index &&
@@ -266,45 +273,6 @@ function findWrongDatabase(server: Peer, view: CombinedView, id: NodeId): string
   return `The entries up to ${commitIndex} wrote [${written(commitIndex).join(', ')}]. ${id} has applied ${lastApplied}, and has [${database.values.join(', ')}].`
 }
 
-/** Whether `after` differs from `before` in exactly what the operation asks for. */
-function fulfils(before: Roster, after: Roster, f: string, value: unknown, ids: readonly NodeId[]): boolean {
-  const standing = ({ members, learners }: Roster, id: NodeId) =>
-    `${members.has(id) ? 'voter' : ''}${learners.has(id) ? 'learner' : ''}`
-  return ids.every((id) => {
-    const [was, is] = [standing(before, id), standing(after, id)]
-    const isNamed = [value].flat().includes(id)
-    const rejoins = isNamed && f === 'rejoin' ? 1 : 0
-    if (after.incarnations.get(id, 0) !== before.incarnations.get(id, 0) + rejoins) return false
-    if (!isNamed) return is === (f === 'reconfigure' && was === 'voter' ? '' : was)
-    if (f === 'add' || f === 'reconfigure') return is === 'voter'
-    return f === 'remove' ? is === '' : was === '' && is === 'learner'
-  })
-}
-
-function findUnfulfilledChange(view: CombinedView) {
-  const results = committedMemberships(view).filter(({ outgoing }) => outgoing.isEmpty())
-  const initial = membershipIn(List(), view)
-  return view.history.find(
-    ({ type, f, value }) =>
-      type === 'ok' &&
-      !['read', 'write', 'transfer', 'reset'].includes(f) &&
-      !results.some((after, i) => fulfils(results[i - 1] ?? initial, after, f, value, view.ids.server)),
-  )
-}
-
-const changesAreCommitted = always<CombinedView>(
-  'an acknowledged membership change is committed',
-  (view) => findUnfulfilledChange(view) === undefined,
-  {
-    ...ifDataIsKept,
-    only: changesMembership,
-    explain: (view) => {
-      const { f, value } = findUnfulfilledChange(view)!
-      return `The operation ${f} ${value} succeeded, but no committed change has exactly that effect.`
-    },
-  },
-)
-
 function forbidLapse(name: string, what: string, only: (config: Config) => boolean): Property<CombinedView> {
   const found = ({ observers }: CombinedView) => observers.lapses.found.filter((lapse) => lapse.what === what)
   return always<CombinedView>(name, (view) => found(view).isEmpty(), {
@@ -312,15 +280,6 @@ function forbidLapse(name: string, what: string, only: (config: Config) => boole
     only,
     explain: (view) => [...found(view)].map(({ told }) => told),
   })
-}
-
-/** A register on which the operator's requests have no effect. */
-function registerWithOperators() {
-  const specification = register()
-  const noEffect = { kind: 'write', step: (state: unknown) => state } as const
-  const names = ['add', 'addLearner', 'remove', 'reconfigure', 'rejoin', 'transfer', 'reset']
-  const operations = { ...Object.fromEntries(names.map((name) => [name, noEffect])), ...specification.operations }
-  return { ...specification, operations }
 }
 
 /** Describes a reply that the leader credited to the wrong incarnation of a server. */
@@ -339,21 +298,21 @@ function explainErasure(view: CombinedView, past: Past<CombinedView>): string[] 
 
 export const matchIndexIsOfThisIncarnation = raft.amend(raft.matchIndexIsTrue(reader), ifEntriesAreKept, explainErasure)
 
-export const safetyProperties = [
+export const unlessDataIsLost = (property: Property<CombinedView>): Property<CombinedView> =>
+  raft.amend(property, ifDataIsKept)
+
+/** They assume majorities, memberships that take effect when appended, and this model's fields and messages. */
+const lemmas: readonly Property<CombinedView>[] = [
   ofEachServer('committed entries survive any election', findElectableWithout, ifEntriesAreKept),
   ...[
-    raft.electionSafety,
     raft.appendOnly,
-    raft.logMatching(reader),
-    raft.leaderCompleteness(reader),
-    raft.stateMachineSafety(reader),
     raft.oneVote,
     raft.termMonotonic,
     raft.commitIndexMonotonic,
     raft.matchIndexMonotonic,
     raft.votesWereGranted(reader),
     raft.logTermsAreOrdered(reader),
-  ].map((property) => raft.amend<CombinedView>(property, ifDataIsKept)),
+  ].map(unlessDataIsLost),
   matchIndexIsOfThisIncarnation,
   ofEachServer('a leader has the votes of a quorum', findUnelectedLeader),
   ofEachServer('a leader commits an entry of its term that a quorum has', findUnbackedCommit, {
@@ -363,7 +322,6 @@ export const safetyProperties = [
   membershipIsLatest,
   ofEachServer('a leader tracks the progress of its members', findUntrackedMember),
   ofEachServer('membership changes in safe steps', findUnsafeChange, { only: changesMembership }),
-  changesAreCommitted,
   ofEachServer('databases and snapshots match the committed entries', findWrongDatabase),
   forbidLapse('an active leader is not disrupted', 'disruption', ({ preVote, checkQuorum }) => preVote || checkQuorum),
   forbidLapse('an unopposed pre-vote leads to an election', 'preVote', ({ preVote }) => preVote),
@@ -384,8 +342,6 @@ export const safetyProperties = [
   forbidLapse('a request is neither dropped nor repeated', 'request', ({ clients }) => clients.flat().length > 0),
   forbidLapse('a request is refused only for cause', 'refusal', ({ clients }) => clients.flat().length > 0),
   forbidLapse('an erased server starts afresh', 'erasure', (config) => asks(config, 'reset')),
-  history<CombinedView>('linearizable', linearizable(registerWithOperators()), {
-    ...ifDataIsKept,
-    only: (config) => asks(config, 'read'),
-  }),
 ]
+
+export const safetyLemmas = lemmas.map(lemma)
