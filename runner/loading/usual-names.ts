@@ -1,4 +1,4 @@
-/** What people call the seven main families. Each name stands for the family's main protocol. */
+/** What people call the main families and their best-known relatives. Each name stands for one protocol. */
 import { findTypo } from '../../kernel/base/index.js'
 import { UsageError, unknownName } from '../platform/errors.js'
 
@@ -14,6 +14,9 @@ const USUAL_NAMES: Readonly<Record<string, readonly string[]>> = {
   'order-saga': ['saga', 'sagas'],
   'two-phase-commit': ['2pc', '2-phase-commit'],
   'idempotent-sink': ['sink', 'sinks', 'idempotent-sinks'],
+  'xa-commit': ['xa', 'xa-transactions', 'jta', 'transaction-manager'],
+  'change-feed': ['change-feeds', 'changes-feed', 'catch-up'],
+  'upsert-sink': ['cdc', 'cdc-sink', 'change-data-capture', 'upsert', 'upserts'],
 }
 
 const lettersOf = (name: string): string => name.toLowerCase().replaceAll(/[\s_-]/g, '')

@@ -13,6 +13,9 @@ test('the usual name of a family works in every command that takes a protocol', 
     ['check 2PC/impatient-participant --quick', /two-phase-commit\/impatient-participant/],
     ['check two-phase-commit/impatient-participant --against 2pc --runs 20', /two-phase-commit/],
     ['check 2pc --against impatient-participant --runs 20', /two-phase-commit/],
+    ['list XA', /^xa-commit/m],
+    ['list cdc', /^upsert-sink/m],
+    ['check changefeed --runs 20', /change-feed/],
     ['init copy --from crdt', /crdt-state\.check\.ts --expected/],
   ] as const)
     expect((await quickly(command, { cwd })).stdout, command).toMatch(expected)
