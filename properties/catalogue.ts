@@ -58,6 +58,7 @@ import { standbyReadsSuite } from './suites/standby-reads/suite.js'
 import { streamCheckpointsSuite } from './suites/stream-checkpoints/suite.js'
 import { streamingReplicationSuite } from './suites/streaming-replication/suite.js'
 import { twoPhaseCommitSuite } from './suites/two-phase-commit/suite.js'
+import { upsertSinkSuite } from './suites/upsert-sink/suite.js'
 import { walletSuite } from './suites/wallet/suite.js'
 import { walletBalanceSuite } from './suites/wallet-balance/suite.js'
 import { watermarksSuite } from './suites/watermarks/suite.js'
@@ -114,6 +115,7 @@ export const catalogue: readonly Suite[] = [
   walletSuite,
   walletBalanceSuite,
   idempotentSinkSuite,
+  upsertSinkSuite,
   consumerGroupSuite,
   kafkaRetentionSuite,
   kafkaTransactionsSuite,

@@ -25,6 +25,8 @@ export interface Config {
   longOutage?: boolean
   /** Checkpoint storage: shared by all machines (the default), local to the operator's machine, or off. */
   checkpoints?: 'shared' | 'local' | 'off'
+  /** How many pre-commits may fail in a run, because the flush of their transaction reports an error. Default: 0. */
+  errors?: number
   faults: Faults
   /** Timeout budget, shared by source reads and checkpoint triggers. */
   timeouts: number
@@ -36,6 +38,10 @@ const transaction: Config = {
   faults: { crash: 1, restart: 1 },
   timeouts: 11,
 }
+
+export const addedConfigs = {
+  'failed-precommit': { ...transaction, partitions: [['Delhi 1', 'Pune 1']], errors: 1, timeouts: 9 },
+} satisfies Record<string, Config>
 
 export const configs = {
   transaction,
@@ -49,6 +55,7 @@ export const configs = {
   'no-guarantee': { ...transaction, partitions: [['Delhi 1', 'Pune 1']], sink: 'unflushed' },
   'two-crashes': { ...transaction, faults: { crash: 2, restart: 2 }, timeouts: 16 },
   'two-crashes-upsert': { ...transaction, sink: 'upsert', faults: { crash: 2, restart: 2 }, timeouts: 16 },
+  ...addedConfigs,
 } satisfies Record<string, Config>
 
 export const fields: Fields<Config> = {
@@ -97,9 +104,16 @@ export const fields: Fields<Config> = {
     about: 'where checkpoints go (execution.checkpointing.dir); off: no execution.checkpointing.interval is set',
     values: ['shared', 'local', 'off'],
   },
+  errors: { about: 'how many pre-commits may fail, before or after their flush', least: 0, tried: 1 },
   faults: { about: 'crash and restart budgets of the tasks', budgets: { crash: 2, restart: 2 } },
   timeouts: { about: 'timeout budget, shared by source reads and checkpoint triggers', least: 0, tried: 16 },
 }
+
+/** Errors that no step could report would only seem to be checked. */
+export const conflict = ({ errors = 0, sink, checkpoints = 'shared' }: Config): string | undefined =>
+  errors > 0 && (sink !== 'transaction' || checkpoints === 'off')
+    ? `expected errors only for a sink that pre-commits at checkpoints, got sink '${sink}' and checkpoints '${checkpoints}'`
+    : undefined
 
 /** Drops the last order of the longest partition. */
 export function withOneLess(config: Config): Config[] {

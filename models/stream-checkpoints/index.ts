@@ -9,4 +9,4 @@ export { Checkpoint, type Context, Coordinator, choose, type Message, next, Oper
   type Rules, role, Snapshot, Source, type StreamCheckpoints, send, setTimer, Table } from './state.js'
 export * as tableModule from './table.js'
 export { flush, operator, read, recover, register, source } from './tasks.js'
-export { commitsAtBarrier, forgetsPending, localDisk, mixesCheckpoints, noAlignment } from './variants.js'
+export { commitsAtBarrier, forgetsPending, ignoresFailedPrecommit, localDisk, mixesCheckpoints, noAlignment } from './variants.js'

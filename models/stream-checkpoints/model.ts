@@ -9,15 +9,16 @@
  * all tasks acknowledge, whole-job restarts, offsets stored in the checkpoint; sinks that increment, overwrite, or
  * commit in two phases (pre-commit at the barrier, commit on checkpoint completion, recommit after a restart); a final
  * checkpoint at the end of the input; transactions that Kafka aborts during a long outage; Flink's mode without barrier
- * alignment; a sink that does not flush at checkpoints; no checkpoints.
+ * alignment; a sink that does not flush at checkpoints; no checkpoints; with `errors`, a pre-commit that fails
+ * before or after its flush, which fails the task.
  * Left out: chains of operators, unaligned checkpoints with channel state, incremental snapshots; concurrent
  * checkpoints; transaction timeouts while the job runs, because the timeout exceeds the checkpoint interval;
- * coordinator failures. A failed commit of an expired transaction is ignored, as in Flink's sink.
+ * coordinator failures; errors of other writes. A failed commit of an expired transaction is ignored, as in Flink's sink.
  * Assumes: reliable FIFO links; a crashed task's writes reach the table before its successor's (otherwise they need
  * fencing, as in `consumer-group`). A crash destroys the machine and its disk. A job whose snapshot is lost starts
  * without it (Flink fails to restore until someone does so manually).
  */
-import { configs, fields, withOneLess } from './configs.js'
+import { addedConfigs, configs, conflict, fields, withOneLess } from './configs.js'
 import { begin, beginCheckpoint, receive } from './coordinator.js'
 import { added, recovery, takenBack } from './observers.js'
 import { type Message, Operator, protocol, role, Source, Table } from './state.js'
@@ -61,12 +62,16 @@ export const streamCheckpoints = protocol({
     behindBarrier: 'hold back',
     snapshotsGoTo: 'durable storage',
     commitsWhen: 'checkpoint completed',
+    afterFailedPrecommit: 'fail the task',
     recovered: (pending) => pending,
     restoreFrom: (complete) => complete,
   },
   cluster: ({ partitions }) => ({ coordinator: 1, source: partitions.length, operator: 1, table: 1 }),
   configs,
+  addedConfigs,
+  sampledConfigs: addedConfigs,
   fields,
+  conflict,
   workload: () => [],
   faults: ({ faults }) => faults,
   bounds: ({ timeouts }) => ({ timeout: timeouts }),

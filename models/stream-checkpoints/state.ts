@@ -31,6 +31,9 @@ export type Message =
   // Operator and table. Without a transaction, an increment takes effect immediately.
   | { type: 'increment'; city: string; order: Order; transaction: string | null }
   | { type: 'upsert'; city: string; count: number; order: Order }
+  /** The part of a pre-commit that can fail. Sent only with `errors`, and answered only if it fails. */
+  | { type: 'flush-transaction'; transaction: string }
+  | { type: 'flush-failed'; transaction: string }
   | { type: 'precommit'; transaction: string }
   | { type: 'precommitted'; transaction: string }
   | { type: 'commit'; transaction: string }
@@ -43,6 +46,8 @@ export interface Rules {
   behindBarrier: 'hold back' | 'count'
   snapshotsGoTo: 'durable storage' | 'local disk'
   commitsWhen: 'checkpoint completed' | 'barrier arrived'
+  /** The operator's reaction to an error of a pre-commit. Default: it fails, which restarts the job. */
+  afterFailedPrecommit?: 'fail the task' | 'acknowledge the checkpoint'
   /** The transactions that the operator commits when it restores a snapshot. */
   recovered: (pending: List<string>) => List<string>
   /** Selects the restore point from the last complete checkpoint and the one in progress. */
@@ -103,6 +108,8 @@ export const Operator = Record({
 })
 export type Operator = ReturnType<typeof Operator>
 
+export type FlushError = 'error before the flush' | 'error after the flush'
+
 export const Table = Record({
   role: 'table' as const,
   /** The counts visible to readers. */
@@ -110,5 +117,7 @@ export const Table = Record({
   /** The orders in each uncommitted transaction. */
   open: Map<string, List<Order>>(),
   committed: Set<string>(),
+  /** The errors reported so far, which count against the budget. */
+  errors: List<FlushError>(),
 })
 export type Table = ReturnType<typeof Table>

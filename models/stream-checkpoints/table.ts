@@ -1,9 +1,21 @@
 /** The output table. It is outside the job, so it does not roll back with it. */
 import { List } from 'immutable'
 import { cityOf, type Order } from './configs.js'
-import { next, type Received, send, type Table } from './state.js'
+import { type Context, choose, type FlushError, next, type Received, send, type Table } from './state.js'
 
 const add = (state: Table, city: string): Table => state.setIn(['counts', city], state.counts.get(city, 0) + 1)
+
+/** A flush that fails before its effect loses the orders of the transaction. The operator cannot tell whether it did. */
+function flushTransaction(state: Table, { from, transaction }: Received<'flush-transaction'>, { config }: Context) {
+  if (state.errors.size >= (config.errors ?? 0)) return next(state)
+  const failure = (table: Table, error: FlushError) =>
+    next(table.set('errors', table.errors.push(error)), send(from, { type: 'flush-failed', transaction }))
+  return choose({
+    success: next(state),
+    'error before the flush': failure(state.deleteIn(['open', transaction]), 'error before the flush'),
+    'error after the flush': failure(state, 'error after the flush'),
+  })
+}
 
 export const receive = {
   increment: (state: Table, { city, order, transaction }: Received<'increment'>) =>
@@ -13,6 +25,7 @@ export const receive = {
         : state.setIn(['open', transaction], state.open.get(transaction, List<Order>()).push(order)),
     ),
   upsert: (state: Table, { city, count }: Received<'upsert'>) => next(state.setIn(['counts', city], count)),
+  'flush-transaction': flushTransaction,
   /** After this, the transaction can be committed even if its owner fails. */
   precommit: (state: Table, { from, transaction }: Received<'precommit'>) =>
     next(state, send(from, { type: 'precommitted', transaction })),

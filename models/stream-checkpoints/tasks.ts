@@ -88,6 +88,9 @@ function align(state: Operator, context: Context): Step {
   const acknowledgement: Step = isTransactional
     ? next(
         aligned.setIn(['prepared', checkpoint], snapshot),
+        ...(context.config.errors
+          ? [send(context.nodes.table[0]!, { type: 'flush-transaction', transaction: state.transaction })]
+          : []),
         send(context.nodes.table[0]!, { type: 'precommit', transaction: state.transaction }),
         ...(context.rules.commitsWhen === 'barrier arrived'
           ? [send(context.nodes.table[0]!, { type: 'commit', transaction: state.transaction })]
@@ -163,6 +166,11 @@ export const operator = {
     const marked = state.merge({ checkpoint, aligned: state.aligned.add(from) })
     return marked.aligned.size === context.nodes.source.length ? align(marked, context) : next(marked)
   },
+  // The link is FIFO, so the error arrives before `precommitted`. A task that fails keeps its machine, and so its disk.
+  'flush-failed': (state: Operator, { transaction }: Received<'flush-failed'>, context: Context) =>
+    state.pending.includes(transaction) && context.rules.afterFailedPrecommit !== 'acknowledge the checkpoint'
+      ? register(Tasks({ localDisk: state.localDisk }), context)
+      : next(state),
   precommitted: (state: Operator, { transaction }: Received<'precommitted'>, context: Context) => {
     const checkpoint = state.pending.findKey((known) => known === transaction)
     const snapshot = checkpoint === undefined ? undefined : state.prepared.get(checkpoint)

@@ -27,3 +27,8 @@ export const mixesCheckpoints = variant(streamCheckpoints, 'mixes-checkpoints', 
       pending === null ? complete : complete.set('offsets', complete.offsets.merge(pending.offsets)),
   },
 })
+
+/** A checkpoint is acknowledged although the sink failed to flush, as in apache/seatunnel#10574. */
+export const ignoresFailedPrecommit = variant(streamCheckpoints, 'ignores-failed-precommit', {
+  rules: { afterFailedPrecommit: 'acknowledge the checkpoint' },
+})

@@ -20,8 +20,12 @@ export const overcountedBecause = ({ mode, partitions, timeouts, checkpoints }: 
     ? 'barriers are not aligned, so a checkpoint includes orders that follow a barrier, and a restart reads them again'
     : null
 }
-export const replayedTwiceBecause = (config: Config): Reason =>
-  recovers(config) ? overcountedBecause(config) : undefined
+export const mayFailPrecommit = ({ errors = 0 }: Config): boolean => errors > 0
+/** A failed pre-commit restarts the job too, but only during a later checkpoint, for which the timeouts may not suffice. */
+export function replayedTwiceBecause(config: Config): Reason {
+  if (recovers(config)) return overcountedBecause(config)
+  return mayFailPrecommit(config) && overcountedBecause(config) !== undefined ? null : undefined
+}
 /** Explains why a transaction of a completed checkpoint may be lost. */
 export const transactionLostBecause = (config: Config): Reason =>
   hasTransactionalSink(config) && config.longOutage && recovers(config)

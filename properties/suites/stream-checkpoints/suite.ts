@@ -1,16 +1,20 @@
 /**
  * The guarantee of checkpoints: after a failure, the job continues as if none had occurred. Source: Carbone et al.
  * (2015), sections 3 and 4; Flink documentation, "Fault Tolerance Guarantees of Data Sources and Sinks".
+ * The contract judges the counts that readers see in the table. Snapshots, transactions and the operator's state are
+ * the subject of lemmas.
  */
 
 import * as model from '../../../models/stream-checkpoints/index.js'
 import { streamCheckpoints } from '../../../models/stream-checkpoints/index.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { always, none, sometimes } from '../../kinds/property.js'
+import { lemma } from '../../oracles/lemma.js'
 import {
   type CheckpointsView,
   givenEnoughTimeouts,
   hasTransactionalSink,
+  mayFailPrecommit,
   orderLostBecause,
   overcountedBecause,
   recountedBecause,
@@ -135,19 +139,28 @@ const onlyCheckpointedVisible = always<CheckpointsView>(
   },
 )
 
+/** A variant that replaces the barrier's or the table's handler may lose the errors. These then cannot be reached. */
+const errorsOccur = (['before', 'after'] as const).map((when) =>
+  sometimes<CheckpointsView>(
+    `a pre-commit reports an error ${when} its flush`,
+    ({ nodes }) => nodes.table[0]!.errors.includes(`error ${when} the flush`),
+    { only: (config) => mayFailPrecommit(config) && config.timeouts > 0 },
+  ),
+)
+
 export const streamCheckpointsSuite = catalogueSuite(
   streamCheckpoints,
   [
-    atMostOnce,
-    consistent,
-    restored,
-    nothingLost,
-    onlyCheckpointedVisible,
+    lemma(atMostOnce),
+    lemma(consistent),
+    lemma(restored),
+    lemma(nothingLost),
+    lemma(onlyCheckpointedVisible),
     neverRetracted,
     sameCountsAsFailureFree,
     allArrive,
     noSurplus,
-    exactState,
+    lemma(exactState),
     sometimes(
       'a checkpoint in the middle of the stream completes',
       (view) => {
@@ -157,30 +170,41 @@ export const streamCheckpointsSuite = catalogueSuite(
       },
       { only: (config) => takesCheckpoints(config) && config.timeouts > 1 && config.partitions.flat().length > 1 },
     ),
-    sometimes(
-      'an order is held back until the barriers are aligned',
-      ({ nodes }) => nodes.operator[0]!.heldBack.size > 0,
-      {
-        title: 'an order is buffered during barrier alignment',
-        only: (config) =>
-          config.mode !== 'at-least-once' &&
-          config.partitions.length > 1 &&
-          takesCheckpoints(config) &&
-          config.timeouts > 1,
-      },
+    lemma(
+      sometimes<CheckpointsView>(
+        'an order is held back until the barriers are aligned',
+        ({ nodes }) => nodes.operator[0]!.heldBack.size > 0,
+        {
+          title: 'an order is buffered during barrier alignment',
+          only: (config) =>
+            config.mode !== 'at-least-once' &&
+            config.partitions.length > 1 &&
+            takesCheckpoints(config) &&
+            config.timeouts > 1,
+        },
+      ),
     ),
     sometimes('the job goes on from a checkpoint', ({ observers }) => observers.recovery.from.some((n) => n > 0), {
       title: 'the job recovers from a checkpoint',
       only: (config) => recovers(config) && takesCheckpoints(config) && config.timeouts > 0,
     }),
-    sometimes('the job starts all over again', ({ observers }) => observers.recovery.from.has(0), {
-      title: 'the job restarts from the beginning of the stream',
-      only: recovers,
-    }),
-    sometimes('a transaction is committed after a restart', ({ observers }) => observers.recovery.commits > 0, {
-      only: (config) =>
-        hasTransactionalSink(config) && recovers(config) && !stateLostBecause(config) && config.timeouts > 0,
-    }),
+    lemma(
+      sometimes<CheckpointsView>('the job starts all over again', ({ observers }) => observers.recovery.from.has(0), {
+        title: 'the job restarts from the beginning of the stream',
+        only: recovers,
+      }),
+    ),
+    lemma(
+      sometimes<CheckpointsView>(
+        'a transaction is committed after a restart',
+        ({ observers }) => observers.recovery.commits > 0,
+        {
+          only: (config) =>
+            hasTransactionalSink(config) && recovers(config) && !stateLostBecause(config) && config.timeouts > 0,
+        },
+      ),
+    ),
+    ...errorsOccur,
   ],
   {
     summary:
@@ -212,6 +236,10 @@ export const streamCheckpointsSuite = catalogueSuite(
         faults: { timeout: 3 },
       },
       'at-least-once': {},
+      'failed-precommit-no-crash': {
+        config: 'failed-precommit',
+        faults: { crash: 0, restart: 0, timeout: 5 },
+      },
     },
     variants: [
       {
@@ -249,6 +277,15 @@ export const streamCheckpointsSuite = catalogueSuite(
         exhaustive: { 'one-order': { fields: { partitions: [['Delhi 1'], []] }, faults: { timeout: 3 } } },
         about: 'sources resume from the offsets of a checkpoint that the operator never completed',
         fix: 'restore every task from the same complete checkpoint',
+      },
+      {
+        variant: model.ignoresFailedPrecommit,
+        caughtBy: allArrive.name,
+        config: 'failed-precommit',
+        exhaustive: { 'no-crash': { config: 'failed-precommit', faults: { crash: 0, restart: 0, timeout: 5 } } },
+        about:
+          'the checkpoint is acknowledged although the flush failed, so its orders are neither written nor read again',
+        fix: 'check for errors of the flush before acknowledging the checkpoint, and fail the task if there is one',
       },
     ],
   },

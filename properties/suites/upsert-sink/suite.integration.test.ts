@@ -1,0 +1,4 @@
+import { describeSuite } from '../../../test/sampling.js'
+import { upsertSinkSuite } from './suite.js'
+
+describeSuite(upsertSinkSuite, 300)
