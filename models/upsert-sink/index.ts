@@ -2,7 +2,7 @@
 export { upsertSink } from './model.js'
 export { Batch, Change, visibleRows } from './state.js'
 export {
-  commitsAfterFetch,
+  commitsReadPosition,
   deletesLast,
   dropsFailedBatch,
   joinsFailedBatch,

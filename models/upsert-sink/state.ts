@@ -26,8 +26,8 @@ export interface Rules {
   supersedes: (change: Change, earlier: Change, config: Config) => boolean
   /** Reduces fetched changes to those that are written. The table needs at most one for each key. */
   reduce: (changes: List<Change>, supersedes: (change: Change, earlier: Change) => boolean) => List<Change>
-  /** When the writer stores the offset from which it resumes after a crash. */
-  commitsOffset: 'after the write' | 'after the fetch'
+  /** The offset that a periodic commit stores, and from which the writer resumes after a crash. */
+  offsetToCommit: (writer: Writer) => number
   /** The batches that are left to write when the write of the first has reported an error. */
   afterError: (pending: List<Batch>) => List<Batch>
   /** Whether a table that stores its offset skips a batch. */
@@ -37,7 +37,7 @@ export interface Rules {
 export interface UpsertSink {
   role: 'source' | 'writer' | 'table'
   message: Message
-  timer: 'change'
+  timer: 'change' | 'commit'
   config: Config
   rules: Rules
 }

@@ -38,9 +38,9 @@ export const dropsFailedBatch = variant(upsertSink, 'drops-failed-batch', {
   rules: { afterError: (pending) => pending.shift() },
 })
 
-/** The offset is committed while its changes are only in the writer's memory. */
-export const commitsAfterFetch = variant(upsertSink, 'commits-after-fetch', {
-  rules: { commitsOffset: 'after the fetch' },
+/** The writer commits how far it has read, although some of those changes are only in its memory. */
+export const commitsReadPosition = variant(upsertSink, 'commits-read-position', {
+  rules: { offsetToCommit: ({ position }) => position },
 })
 
 /** The table recognises a replayed batch by its first offset, although the replay may be longer than the original. */

@@ -1,5 +1,5 @@
 /** The writer: fetches changes, reduces them to batches, and writes one batch at a time while it reads ahead. */
-import { Batch, type Context, next, type Received, role, send, Writer } from './state.js'
+import { Batch, type Context, next, type Received, role, send, setTimer, Writer } from './state.js'
 
 const fetchNext = ({ position }: Writer, { nodes }: Context) =>
   send(nodes.source[0]!, { type: 'fetch', offset: position })
@@ -22,7 +22,6 @@ function events(state: Writer, { offset, changes }: Received<'events'>, context:
   const reduced = rules.reduce(changes, (change, earlier) => rules.supersedes(change, earlier, config))
   const queued = state.merge({
     position: end,
-    committed: rules.commitsOffset === 'after the fetch' ? end : state.committed,
     pending: state.pending.push(Batch({ start: offset, end, changes: reduced })),
   })
   const writing = state.pending.isEmpty() ? writeNext(queued, context) : next(queued)
@@ -34,10 +33,11 @@ const isAwaited = (state: Writer, { epoch, request }: Received<'written' | 'fail
 
 function written(state: Writer, reply: Received<'written'>, context: Context) {
   if (!isAwaited(state, reply)) return next(state)
-  const pending = state.pending.shift()
-  const firstUnwritten = pending.first()?.start ?? state.position
-  return writeNext(state.merge({ pending, committed: Math.max(state.committed, firstUnwritten) }), context)
+  const writing = writeNext(state.set('pending', state.pending.shift()), context)
+  return next(writing.state, ...writing.effects, setTimer('commit'))
 }
+
+const commit = (state: Writer, { rules }: Context) => next(state.set('committed', rules.offsetToCommit(state)))
 
 const failed = (state: Writer, reply: Received<'failed'>, context: Context) =>
   isAwaited(state, reply) ? writeNext(state.update('pending', context.rules.afterError), context) : next(state)
@@ -53,5 +53,6 @@ export const writer = role({
   obsolete: ({ epoch, committed }, message) =>
     message.type === 'events' ? message.offset < committed : 'epoch' in message && message.epoch < epoch,
   receive: { events, written, failed },
+  timeout: { commit },
   recover,
 })

@@ -1,5 +1,5 @@
 /**
- * The writer collects what it reads during a write in a single batch, which it reduces again. It saves its offset only
+ * The writer collects what it reads during a write in a single batch, which it reduces again. It commits its offset only
  * when it has nothing left to write, so a crash replays more.
  */
 import { suite, vocabularyOf } from 'faultline'
@@ -9,6 +9,7 @@ import { propertiesOf } from 'faultline/properties'
 const { variant, next } = vocabularyOf(upsertSink)
 
 const coalescing = variant(upsertSink, 'coalesces', ({ writer }) => ({
+  rules: { offsetToCommit: ({ pending, position, committed }) => (pending.isEmpty() ? position : committed) },
   writer: {
     receive: {
       events(state, message, context) {
@@ -21,10 +22,6 @@ const coalescing = variant(upsertSink, 'coalesces', ({ writer }) => ({
         )
         const joined = Batch({ start: waiting.start, end: latest.end, changes })
         return next(queued.set('pending', queued.pending.take(1).push(joined)), ...effects)
-      },
-      written(state, message, context) {
-        const { state: after, effects } = writer.receive.written(state, message, context)
-        return next(after.pending.isEmpty() ? after : after.set('committed', state.committed), ...effects)
       },
     },
   },

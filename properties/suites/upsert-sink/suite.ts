@@ -176,7 +176,7 @@ export const upsertSinkSuite = catalogueSuite(
         exhaustive: { tombstones: {} },
       },
       {
-        variant: model.commitsAfterFetch,
+        variant: model.commitsReadPosition,
         caughtBy: converges.name,
         about: 'the offset is committed before the write, so a crash loses the batches in memory',
         fix: 'commit an offset only when the table has acknowledged everything before it',
