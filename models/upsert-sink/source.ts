@@ -33,7 +33,7 @@ function makeChange(state: Source, context: Context) {
 }
 
 /** A fetch returns any number of the available changes, so a replay may cut the log into other batches. */
-function fetch(state: Source, { offset }: Received<'fetch'>, context: Context) {
+function serveFetch(state: Source, { offset }: Received<'fetch'>, context: Context) {
   if (offset >= state.log.size) return next(state.set('awaited', offset))
   const outcomes = Range(offset + 1, state.log.size + 1).map(
     (end) => [`batch of ${end - offset}`, next(state, sendEvents(state, offset, end, context))] as const,
@@ -46,5 +46,5 @@ export const source = role({
   // The writer starts with a fetch of offset 0.
   init: () => next(Source({ awaited: 0 }), setTimer('change')),
   timeout: { change: makeChange },
-  receive: { fetch },
+  receive: { fetch: serveFetch },
 })

@@ -8,13 +8,13 @@ type Config = SinkView['config']
 /** `null` where a violation is possible in principle, but the history may be too short for it. */
 type Reason = string | null | undefined
 
-export const recovers = ({ faults: { crash = 0, restart = 0 } }: Config): boolean => crash > 0 && restart > 0
+export const writerRestarts = ({ faults: { crash = 0, restart = 0 } }: Config): boolean => crash > 0 && restart > 0
 
 /** How an old change can reach the table after a newer one, without the newer one following again. */
 function lateArrivalIn(config: Config): string | undefined {
   if (config.outOfOrder) return 'the log holds an old change behind a newer one'
   if (config.guard === 'offset') return undefined
-  if (config.guard === 'none' && recovers(config)) return 'a write of the crashed writer arrives after newer ones'
+  if (config.guard === 'none' && writerRestarts(config)) return 'a write of the crashed writer arrives after newer ones'
   return (config.faults.duplication ?? 0) > 0 ? 'a copy of an old write arrives after newer ones' : undefined
 }
 
@@ -27,7 +27,7 @@ function acceptedBecause({ merge, changes }: Config, arrival: string | undefined
 export const endsStaleBecause = (config: Config): Reason => acceptedBecause(config, lateArrivalIn(config))
 
 export function goesBackBecause(config: Config): Reason {
-  const isReplayed = recovers(config) && config.guard !== 'offset'
+  const isReplayed = writerRestarts(config) && config.guard !== 'offset'
   const replay = isReplayed ? 'a replay writes an old change again' : undefined
   const reason = endsStaleBecause(config) ?? acceptedBecause(config, replay)
   // Readers can tell that a deleted row has returned only if they saw it before.

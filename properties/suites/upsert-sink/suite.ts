@@ -8,7 +8,7 @@ import { type Change, upsertSink, visibleRows } from '../../../models/upsert-sin
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { always, finallyHolds, none, sometimes } from '../../kinds/property.js'
 import { lemma } from '../../oracles/lemma.js'
-import { endsStaleBecause, goesBackBecause, recovers, type SinkView } from './conditions.js'
+import { endsStaleBecause, goesBackBecause, type SinkView, writerRestarts } from './conditions.js'
 
 type Value = string | null
 
@@ -135,7 +135,7 @@ export const upsertSinkSuite = catalogueSuite(
       sometimes<SinkView>(
         'a restarted writer has changes to write',
         ({ nodes }) => nodes.writer[0]!.epoch > 0 && !nodes.writer[0]!.pending.isEmpty(),
-        { only: recovers },
+        { only: writerRestarts },
       ),
     ),
   ],
