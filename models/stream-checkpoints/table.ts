@@ -5,7 +5,7 @@ import { type Context, choose, type FlushError, next, type Received, send, type 
 
 const add = (state: Table, city: string): Table => state.setIn(['counts', city], state.counts.get(city, 0) + 1)
 
-/** A flush that fails before its effect loses the orders of the transaction. The operator cannot tell whether it did. */
+/** A flush that fails before its effect loses the transaction's orders. The operator cannot tell whether it did. */
 function flushTransaction(state: Table, { from, transaction }: Received<'flush-transaction'>, { config }: Context) {
   if (state.errors.size >= (config.errors ?? 0)) return next(state)
   const failure = (table: Table, error: FlushError) =>

@@ -1,4 +1,4 @@
-/** The source database and its log of changes. It chooses each change, so a search covers every history of that length. */
+/** The source database and its log. It chooses each change, so a search covers every history of the given length. */
 import { Range } from 'immutable'
 import { Change, type Context, choose, next, type Received, role, Source, send, setTimer } from './state.js'
 

@@ -2,7 +2,6 @@
  * What a copy of a table promises: it ends like its source, has one row per key, and never goes back in time. The
  * contract reads only the source's log and the rows that a query returns.
  */
-import type { List } from 'immutable'
 import * as model from '../../../models/upsert-sink/index.js'
 import { type Change, upsertSink, visibleRows } from '../../../models/upsert-sink/index.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
@@ -12,21 +11,23 @@ import { endsStaleBecause, goesBackBecause, type SinkView, writerRestarts } from
 
 type Value = string | null
 
-const logOf = ({ nodes }: SinkView): List<Change> => nodes.source[0]!.log
-const rowsOf = ({ nodes }: SinkView): List<Change> => visibleRows(nodes.table[0]!)
+const logOf = ({ nodes }: SinkView): Change[] => nodes.source[0]!.log.toArray()
+const rowsOf = ({ nodes }: SinkView): Change[] => visibleRows(nodes.table[0]!).toArray()
 const keysOf = (view: SinkView): string[] =>
   [...new Set([...logOf(view), ...rowsOf(view)].map(({ key }) => key))].sort()
 
 /** The values that a key had at the source, oldest first. */
 const historyOf = (view: SinkView, key: string): Value[] =>
-  [...logOf(view)]
+  logOf(view)
     .filter((change) => change.key === key)
     .sort((a, b) => a.version - b.version)
     .map(({ value }) => value)
 const latestOf = (view: SinkView, key: string): Value => historyOf(view, key).at(-1) ?? null
 const valuesInTable = (view: SinkView, key: string): Value[] =>
-  [...rowsOf(view)].filter((row) => row.key === key).map(({ value }) => value)
-const shownOf = ({ observers }: SinkView, key: string): Value[] => [...(observers.shown.get(key) ?? [])]
+  rowsOf(view)
+    .filter((row) => row.key === key)
+    .map(({ value }) => value)
+const shownOf = ({ observers }: SinkView, key: string): Value[] => observers.shown.get(key)?.toArray() ?? []
 
 const describe = (values: readonly Value[], separator: string): string =>
   values.map((value) => value ?? 'no row').join(separator) || 'no row'
@@ -95,7 +96,7 @@ const monotonic = always<SinkView>('a row never goes back to an earlier state', 
 
 /** Keys that are wrong in the table, although a restart would read none of their changes again. */
 function abandonedKeys(view: SinkView): string[] {
-  const replayed = logOf(view).skip(view.nodes.writer[0]!.committed)
+  const replayed = logOf(view).slice(view.nodes.writer[0]!.committed)
   return keysOf(view).filter((key) => !replayed.some((change) => change.key === key) && differsFromSource(view, key))
 }
 
