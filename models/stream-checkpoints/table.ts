@@ -7,9 +7,10 @@ const add = (state: Table, city: string): Table => state.setIn(['counts', city],
 
 /** A flush that fails before its effect loses the transaction's orders. The operator cannot tell whether it did. */
 function flushTransaction(state: Table, { from, transaction }: Received<'flush-transaction'>, { config }: Context) {
-  if (state.errors.size >= (config.errors ?? 0)) return next(state)
+  const { errors } = state
+  if (errors === undefined || errors.size >= (config.errors ?? 0)) return next(state)
   const failure = (table: Table, error: FlushError) =>
-    next(table.set('errors', table.errors.push(error)), send(from, { type: 'flush-failed', transaction }))
+    next(table.set('errors', errors.push(error)), send(from, { type: 'flush-failed', transaction }))
   return choose({
     success: next(state),
     'error before the flush': failure(state.deleteIn(['open', transaction]), 'error before the flush'),
