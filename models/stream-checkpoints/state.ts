@@ -31,6 +31,9 @@ export type Message =
   // Operator and table. Without a transaction, an increment takes effect immediately.
   | { type: 'increment'; city: string; order: Order; transaction: string | null }
   | { type: 'upsert'; city: string; count: number; order: Order }
+  /** The part of a pre-commit that can fail. Sent only with `errors`, and answered only if it fails. */
+  | { type: 'flush-transaction'; transaction: string }
+  | { type: 'flush-failed'; transaction: string }
   | { type: 'precommit'; transaction: string }
   | { type: 'precommitted'; transaction: string }
   | { type: 'commit'; transaction: string }
@@ -43,6 +46,8 @@ export interface Rules {
   behindBarrier: 'hold back' | 'count'
   snapshotsGoTo: 'durable storage' | 'local disk'
   commitsWhen: 'checkpoint completed' | 'barrier arrived'
+  /** The operator's reaction to an error of a pre-commit. Default: it fails, which restarts the job. */
+  afterFailedPrecommit?: 'fail the task' | 'acknowledge the checkpoint'
   /** The transactions that the operator commits when it restores a snapshot. */
   recovered: (pending: List<string>) => List<string>
   /** Selects the restore point from the last complete checkpoint and the one in progress. */
@@ -103,12 +108,23 @@ export const Operator = Record({
 })
 export type Operator = ReturnType<typeof Operator>
 
-export const Table = Record({
+export type FlushError = 'error before the flush' | 'error after the flush'
+
+const tableFields = {
   role: 'table' as const,
   /** The counts visible to readers. */
   counts: Map<string, number>(),
   /** The orders in each uncommitted transaction. */
   open: Map<string, List<Order>>(),
   committed: Set<string>(),
-})
+}
+type TableFields = typeof tableFields & { errors?: List<FlushError> }
+
+export const Table = Record<TableFields>(tableFields)
 export type Table = ReturnType<typeof Table>
+
+/**
+ * The table of a configuration with `errors`, which lists those that it has reported. Other configurations lack the
+ * field, because a stored trace fits a model only if their initial states are equal.
+ */
+export const FallibleTable = Record<TableFields>({ ...tableFields, errors: List() })
