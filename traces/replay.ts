@@ -20,6 +20,8 @@ import { fingerprintOf, recordStart, recordSteps, withoutDetails } from './recor
 import type { Trace } from './trace.js'
 import { withoutTraffic } from './traffic.js'
 
+type Start = Pick<Trace, 'nodes' | 'initially'>
+
 /** The model does not behave as the trace records. `step` is one-based; 0 means the initial state. */
 export class ReplayMismatch extends Error {
   override readonly name = 'ReplayMismatch'
@@ -119,7 +121,7 @@ export function replayTrace(given: Trace, system: System): Run {
   const trace = { ...given, steps: given.steps.map(withoutTraffic) }
   const isEdited = fingerprintOf(trace.nodes, trace.steps) !== trace.fingerprint
   const recorded = { nodes: trace.nodes, initially: trace.initially }
-  const now = recordStart(system)
+  const now = withoutAddedFields(recordStart(system), trace)
   if (textOf(recorded) !== textOf(now))
     throw new ReplayMismatch(0, isEdited, `the cluster starts differently: ${difference(recorded, now, START_PARTS)}`)
   const { run, stuckAt } = replayExactly(
@@ -154,6 +156,22 @@ export function replayTrace(given: Trace, system: System): Run {
     )
   return run
 }
+
+/**
+ * Omits the state fields that the model has gained since the trace was recorded. The steps still compare all changes, so such a field
+ * must keep its initial value.
+ */
+function withoutAddedFields(start: Start, trace: Trace): Start {
+  const nodes = start.nodes.map((node, i) => {
+    const recorded = trace.nodes[i]?.initial
+    if (!isObject(node.initial) || !isObject(recorded)) return node
+    const known = Object.entries(node.initial).filter(([field]) => Object.hasOwn(recorded, field))
+    return { ...node, initial: Object.fromEntries(known) }
+  })
+  return { ...start, nodes }
+}
+
+const isObject = (json: unknown): json is object => typeof json === 'object' && json !== null && !Array.isArray(json)
 
 /** Whether this is a variant whose observers only an upgrade can have changed, which may let them see more of its steps. */
 function hasShippedObservers(protocol: AnyProtocol): boolean {
