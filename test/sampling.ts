@@ -99,6 +99,8 @@ export function shrunk(suite: Suite, property: string, judge: Judge, run: Run) {
 export interface SuiteTraits {
   /** Steps to which a planted bug's run shrinks, if that is well above the shortest. */
   readonly bounds?: Readonly<Record<string, number>>
+  /** Planted bugs that these runs seldom reach. The tests of the whole catalogue catch them, by a search or by more runs. */
+  readonly rareBugs?: readonly string[]
   /** Whether some timer is always armed, such as a follower's election timer. */
   readonly neverQuiescent?: boolean
 }
@@ -108,7 +110,8 @@ export interface SuiteTraits {
  * and reach every `sometimes`. Each planted bug is caught by its property, in a run that shrinks to at most `shortest`
  * + 2 steps, or to its entry in `bounds`.
  */
-export function describeSuite(suite: Suite, runs: number, { bounds = {}, neverQuiescent }: SuiteTraits = {}): void {
+export function describeSuite(suite: Suite, runs: number, traits: SuiteTraits = {}): void {
+  const { bounds = {}, rareBugs = [], neverQuiescent } = traits
   const { name, definition } = suite.protocol
   describe.each(Object.keys(definition.configs))(`${name}, %s`, (config) => {
     let seen: Sample
@@ -129,7 +132,8 @@ export function describeSuite(suite: Suite, runs: number, { bounds = {}, neverQu
 
   describe(`${name}, planted bugs`, () => {
     const bugs = suite.variants.map(({ protocol, shortest }) => [protocol.variant!, shortest] as const)
-    it.each(bugs)('%s is caught by its property, in a short run', (variant, shortest) => {
+    const common = bugs.filter(([variant]) => !rareBugs.includes(variant))
+    it.each(common)('%s is caught by its property, in a short run', (variant, shortest) => {
       const caught = catchVariant(suite, variant)
       expect(caught, 'not caught').toBeDefined()
       expect(caught!.after).toBeLessThanOrEqual(bounds[variant] ?? shortest! + 2)

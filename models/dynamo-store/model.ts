@@ -1,22 +1,25 @@
 /**
  * Dynamo: an always-writable store with siblings, sloppy quorums, and three repair mechanisms.
  *
- * Source: DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store" (2007), sections 4.4 to 4.7 and 6.4.
+ * Source: DeCandia et al., "Dynamo: Amazon's Highly Available Key-value Store" (2007), sections 4.4 to 4.7 and 6.4;
+ *   basho/riak_kv#1094 and basho/riak_kv#1643 for actor epochs.
  * Faithful: versions with causal histories, siblings, reconciliation by the application (the union of shopping carts);
  *   preference list, sloppy quorums, hints that are stored separately and deleted after handoff; read repair;
- *   anti-entropy. Failure detection uses timeouts, and can be wrong.
+ *   anti-entropy. Failure detection uses timeouts, and can be wrong. As in Riak, a node that has lost its disk numbers its
+ *   versions under a new actor epoch.
  * Left out: partitioning (one object, with all nodes on its preference list), membership gossip, Merkle trees (versions
  *   are compared directly), truncation of histories, request retries (an application blocks while its coordinator is
- *   unreachable).
- * Assumes: versions and hints are durable, and coordinator state is not. Applications do not crash. A node that knows
- *   the others are up to date does not repeat anti-entropy until its data changes. Faults are those of the
- *   configuration.
+ *   unreachable), deletion of the object, a disk that is restored from a backup.
+ * Assumes: versions, epochs and hints are durable, and coordinator state is not. Nodes use epochs only if the
+ *   configuration's `faults` include `wipe`, which `--faults` does not change. An epoch is unique unless the write that
+ *   began it is duplicated. Applications do not crash. A node that knows the others are up to date does not repeat
+ *   anti-entropy until its data changes. Faults are those of the configuration.
  */
 import { Set } from 'immutable'
 import type { NodeId } from '../../kernel/index.js'
 import { nodeAt } from '../shared/requests.js'
 import { app } from './app.js'
-import { configs, conflict, fields } from './configs.js'
+import { addedConfigs, configs, conflict, fields } from './configs.js'
 import { node } from './node.js'
 import { accountsFor, unionOf, type Version, type Versions } from './versions.js'
 import { protocol } from './vocabulary.js'
@@ -28,9 +31,15 @@ export const dynamoStore = protocol({
   name: 'dynamo-store',
   source: 'DeCandia et al., Dynamo (2007), sections 4.4 to 4.7 and 6.4',
   roles: { app, node },
-  rules: { past: (context) => context, reconcile: unionOf, context: (known) => known },
+  rules: {
+    past: (context) => context,
+    reconcile: unionOf,
+    context: (known) => known,
+    actor: ({ epoch }, unused) => epoch ?? unused,
+  },
   cluster: ({ clients, nodes }) => ({ app: clients.length, node: nodes }),
   configs,
+  addedConfigs,
   fields,
   conflict,
   workload: ({ clients }) =>
@@ -39,11 +48,11 @@ export const dynamoStore = protocol({
   bounds: ({ timeouts }) => ({ timeout: timeouts }),
   simpler: { operations: 'optional', listedOnly: true },
   observers: {
-    /** Nodes that lost an acknowledged version without superseding it or handing it off. */
+    /** Nodes that lost an acknowledged version without superseding it, handing it off or losing their disk. */
     forgetful: {
       init: () => Set<NodeId>(),
       observe: (forgetful, { node, role, before, after, event }) => {
-        if (role !== 'node') return forgetful
+        if (role !== 'node' || event.type === 'wipe') return forgetful
         const message = event.type === 'receive' ? event.message : null
         const acknowledged =
           message?.type === 'store' || message?.type === 'hand-off' ? message.versions : Set<Version>()

@@ -1,6 +1,7 @@
 /**
  * A storage node: holds versions, coordinates writes, keeps hints and runs anti-entropy.
- * Source: DeCandia et al., Dynamo (2007), sections 4.5 (writes), 4.6 (hinted handoff), 4.7 (anti-entropy).
+ * Source: DeCandia et al., Dynamo (2007), sections 4.5 (writes), 4.6 (hinted handoff), 4.7 (anti-entropy);
+ * basho/riak_kv#1094 and basho/riak_kv#1643 for actor epochs.
  */
 import { Set } from 'immutable'
 import type { NodeId, OpId } from '../../kernel/index.js'
@@ -23,11 +24,28 @@ const antiEntropyTimer = (state: Node, context: Context) =>
     ? [setTimer('anti-entropy')]
     : []
 
-/** Creates a write's version. It is replicated with all siblings, so that version histories have no gaps. */
-function newVersion(state: Node, items: Version['items'], past: Version['past'], context: Context): Version {
-  const number = 1 + Math.max(past.get(context.self, 0), historyOf(state.versions).get(context.self, 0))
-  return Version({ by: context.self, number, past: context.rules.past(past, context.self, number), items })
+const mayLoseDisk = ({ config }: Context): boolean => (config.faults.wipe ?? 0) > 0
+
+/**
+ * Chooses the actor of a write. Epochs matter only if a disk can be lost, so the actor is otherwise the node itself.
+ * The id of the write stands for the timestamp or random number that makes a real epoch unique.
+ */
+const withEpoch = (state: Node, op: OpId, context: Context): Node =>
+  mayLoseDisk(context) ? state.set('epoch', context.rules.actor(state, `${context.self}/${op}`, context.self)) : state
+
+/** Stores a write's version. It is replicated with all siblings, so that version histories have no gaps. */
+function addVersion(state: Node, items: Version['items'], past: Version['past'], { self, rules }: Context): Node {
+  const by = state.epoch ?? self
+  const number = 1 + Math.max(past.get(by, 0), historyOf(state.versions).get(by, 0))
+  return mergeVersions(state, Set([Version({ by, number, past: rules.past(past, by, number), items })]))
 }
+
+const comparisons = (state: Node, context: Context) =>
+  unsyncedPeers(state, context).map((to) => send(to, { type: 'compare', versions: state.versions }))
+
+/** A node that may have lost its disk compares at once. Later, a delayed message could convince it that it is up to date. */
+const refill = (state: Node, context: Context) =>
+  mayLoseDisk(context) && context.config.antiEntropy && isHome(context) ? comparisons(state, context) : []
 
 /** Acknowledges a write once W copies are stored, and drops it once every home node is covered. */
 function acknowledgeIfStored(state: Node, op: OpId, put: Put, { config }: Context) {
@@ -61,13 +79,13 @@ const isObsolete = ({ puts }: Node, message: Message): boolean => message.type =
 
 export const node = role({
   init: () => Node(),
-  durable: ['versions', 'hints'],
+  durable: ['versions', 'epoch', 'hints'],
   obsolete: isObsolete,
   receive: {
     get: (state, { from, op }) =>
       next(state, send(from, { type: 'found', op, versions: state.hints.reduce(merge, state.versions) })),
     put: (state, { from, op, items, context: past }, context) => {
-      const stored = mergeVersions(state, Set([newVersion(state, items, past, context)]))
+      const stored = addVersion(withEpoch(state, op, context), items, past, context)
       const { versions } = stored
       const put = Put({
         app: from,
@@ -137,12 +155,13 @@ export const node = role({
         ...(state.hints.isEmpty() ? [] : [setTimer('hand-off')]),
       ),
     'anti-entropy': (state, context) =>
-      next(
-        state,
-        ...unsyncedPeers(state, context).map((to) => send(to, { type: 'compare', versions: state.versions })),
-        ...antiEntropyTimer(state, context),
-      ),
+      next(state, ...comparisons(state, context), ...antiEntropyTimer(state, context)),
   },
   recover: (state, context) =>
-    next(state, ...(state.hints.isEmpty() ? [] : [setTimer('hand-off')]), ...antiEntropyTimer(state, context)),
+    next(
+      state,
+      ...(state.hints.isEmpty() ? [] : [setTimer('hand-off')]),
+      ...refill(state, context),
+      ...antiEntropyTimer(state, context),
+    ),
 })

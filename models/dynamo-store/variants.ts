@@ -2,11 +2,11 @@
 
 import { Set } from 'immutable'
 import { dynamoStore } from './model.js'
-import { unionOf, type Version } from './versions.js'
+import { historyOf, unionOf, type Version } from './versions.js'
 import { homes, next, send, variant } from './vocabulary.js'
 
 /** Fallback nodes acknowledge hints without persisting them. */
-export const hintsInMemory = variant(dynamoStore, 'hints-in-memory', { node: { durable: ['versions'] } })
+export const hintsInMemory = variant(dynamoStore, 'hints-in-memory', { node: { durable: ['versions', 'epoch'] } })
 
 /** As in the paper, a version supersedes all earlier ones from its coordinator, even those its writer never read. */
 export const nodeCounters = variant(dynamoStore, 'node-counters', {
@@ -43,5 +43,21 @@ export const hintDeletedWhenSent = variant(dynamoStore, 'hint-deleted-when-sent'
           }),
         ),
     },
+  },
+})
+
+/** A node numbers its versions under its own name, and so starts again at 1 after it has lost its disk (basho/riak_kv#1094). */
+export const noEpochs = variant(dynamoStore, 'no-epochs', { rules: { actor: (_state, _unused, self) => self } })
+
+/** A node resumes an epoch that it finds in its copy, although that may be an old copy from another node (basho/riak_kv#1643). */
+export const epochFromCopy = variant(dynamoStore, 'epoch-from-copy', {
+  rules: {
+    actor: ({ epoch, versions }, unused, self) =>
+      epoch ??
+      historyOf(versions)
+        .keySeq()
+        .filter((actor) => actor.startsWith(`${self}/`))
+        .max() ??
+      unused,
   },
 })

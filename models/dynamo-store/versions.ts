@@ -14,7 +14,7 @@ import type { Item } from './configs.js'
 /** Version vector: the highest known version number of each node. A read returns it as the next write's context. */
 export type History = Map<NodeId, number>
 
-/** The result of one write, identified by its dot: the coordinator and that node's version number. */
+/** The result of one write, identified by its dot: the coordinator, or its actor epoch, and a version number. */
 export const Version = Record({
   items: Set<Item>(),
   by: '' as NodeId,

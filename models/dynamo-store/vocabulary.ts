@@ -29,6 +29,11 @@ export interface DynamoStore {
     reconcile: (versions: Versions) => Set<Item>
     /** The context that an application sends with a write. */
     context: (known: History) => History
+    /**
+     * The name under which a node that can lose its disk numbers its next version. `unused` is a name that no version has.
+     * A node may keep a name only while it knows every number that it has issued under it.
+     */
+    actor: (state: Node, unused: string, self: NodeId) => string
   }
 }
 
@@ -61,6 +66,8 @@ export type Put = ReturnType<typeof Put>
 export const Node = Record({
   role: 'node' as const,
   versions: Set<Version>() as Versions,
+  /** The actor epoch: the name under which this node has numbered versions since it got its present disk. */
+  epoch: null as string | null,
   /** Hinted versions, by the home node that they are intended for. */
   hints: Map<NodeId, Versions>(),
   puts: Map<OpId, Put>(),

@@ -22,16 +22,27 @@ export const isCart = ({ object }: DynamoStoreConfig): boolean => object === 'ca
 export const updatesAmong = (requests: DynamoStoreConfig['clients'][number]) => requests.filter(({ f }) => f !== 'read')
 export const writingClients = ({ clients }: DynamoStoreConfig) =>
   clients.filter((requests) => updatesAmong(requests).length > 0)
+export const hasEnoughNodes = ({ readQuorum, writeQuorum, homes }: DynamoStoreConfig): boolean =>
+  Math.max(readQuorum, writeQuorum) <= homes
 /** Whether fallback nodes may replace home nodes, which happens only after a timeout. */
 export const usesFallbackNodes = ({ quorum, timeouts }: DynamoStoreConfig): boolean =>
   quorum === 'sloppy' && timeouts > 0
+/** The number of disks that may be lost. Only a crashed node can lose one. */
+export const lostDisks = ({ faults: { crash = 0, wipe = 0 } }: DynamoStoreConfig): number => Math.min(crash, wipe)
+/** Whether every read reaches a node that still holds the last acknowledged write. */
+export const readsFindWrites = (config: DynamoStoreConfig): boolean =>
+  !usesFallbackNodes(config) && config.readQuorum + config.writeQuorum > config.homes + lostDisks(config)
+/** The model names an epoch after its first write, so a duplicate of that write can begin the same epoch on a new disk. */
+export const mayReuseEpoch = (config: DynamoStoreConfig): boolean =>
+  lostDisks(config) > 0 && (config.faults.duplication ?? 0) > 0
 
 export const dynamoLevels = consistencyLattice<View>(
   (config) => {
     const { object, clients, homes, readQuorum, writeQuorum, faults } = config
     // Multiple writers may create siblings, so a read may return several values.
     if (object === 'cart' || writingClients(config).length > 1 || !canReadWritten(clients)) return undefined
-    if (Math.max(readQuorum, writeQuorum) > homes) return undefined
+    if (!hasEnoughNodes(config)) return undefined
+    if (lostDisks(config) > 0) return null
     const untested = untestedBy(clients)
     const tested = (level: ConsistencyLevel) => (untested.includes(level) ? [] : [level])
     const meets = readQuorum + writeQuorum > homes
