@@ -41,6 +41,8 @@ export interface Config {
   }
   clients: readonly (readonly Request[])[]
   faults: Faults
+  /** How many writes each replica may fail in a run. Default: 0. Each error needs a timeout. */
+  errors?: number
   timeouts: number
 }
 
@@ -103,6 +105,21 @@ const deletion: Config = {
   clients: [[write(1, 1), remove(2), read(2), read(1)]],
 }
 
+export const addedConfigs = {
+  /** A replica reports an error instead of an acknowledgement. */
+  'quorum-errors': { ...quorum, clients: [[write(1, 1)], [read(2), read(3)]], errors: 1, timeouts: 3 },
+  /** A restart replays the commit log. The replica that takes the deletion answers reads alone, so an outage brings no value back. */
+  'deletion-errors': {
+    ...deletion,
+    readLevel: 1,
+    clock: { ...deletion.clock, horizon: 1 },
+    clients: [[write(1, 1), remove(2), read(2)]],
+    faults: { crash: 1, restart: 1 },
+    errors: 1,
+    timeouts: 12,
+  },
+} satisfies Record<string, Config>
+
 export const configs = {
   quorum,
   'one-split': { ...levelOne, faults: { partition: 1, heal: 0 } },
@@ -137,6 +154,7 @@ export const configs = {
     faults: { partition: 1 },
     timeouts: 30,
   },
+  ...addedConfigs,
 } satisfies Record<string, Config>
 
 export const fields: Fields<Config> = {
@@ -187,8 +205,11 @@ export const fields: Fields<Config> = {
     about: 'fault budgets; unsynced is a crash by power loss',
     budgets: { ...networkFaults, clock: 1, unsynced: 1 },
   },
-  timeouts: { about: 'timeout budget for writes, hints, repairs and compactions', least: 0, tried: 12 },
+  errors: { about: 'number of writes that each replica may fail, before or after its commit log', least: 0, tried: 1 },
+  timeouts: { about: 'timeout budget for writes, hints, repairs, compactions and errors', least: 0, tried: 12 },
 }
 
-export const conflict = ({ clients, replicas }: Config): string | undefined =>
-  findUnknownNode(clients, idsOf('replica', replicas))
+export const conflict = ({ clients, replicas, errors = 0, timeouts }: Config): string | undefined =>
+  timeouts < errors * replicas
+    ? `expected at least ${errors * replicas} timeouts, one for each error of each replica, got ${timeouts}`
+    : findUnknownNode(clients, idsOf('replica', replicas))

@@ -5,7 +5,7 @@
 import { Map, Set } from 'immutable'
 import type { NodeId, OpId } from '../../kernel/index.js'
 import { backgroundEffects, stamp, storeIfNewer, visibleCell } from './storage.js'
-import { Cell, type Context, complete, next, others, type Replica, send, setTimer, Task } from './vocabulary.js'
+import { Cell, type Context, complete, fail, next, others, type Replica, send, setTimer, Task } from './vocabulary.js'
 
 /** Writes a value or tombstone, timestamped by the coordinator's clock. */
 export function write(
@@ -40,6 +40,22 @@ export function settle(state: Replica, op: OpId, task: Task, { config }: Context
     state: isOver ? state.deleteIn(['tasks', op]) : state.setIn(['tasks', op], task.set('isAnswered', isReached)),
     effects: isReached && !task.isAnswered ? [complete(op, task.cell.value)] : [],
   }
+}
+
+/** Counts a replica's acknowledgement of a write. */
+export function countCopy(state: Replica, op: OpId, from: NodeId, context: Context) {
+  const task = state.tasks.get(op)
+  if (task?.phase !== 'writing') return next(state)
+  const step = settle(state, op, task.set('missing', task.missing.delete(from)), context)
+  return next(step.state, ...step.effects)
+}
+
+/** Reacts to a replica's error. By waiting, the coordinator treats that replica like one that has not responded. */
+export function onWriteError(state: Replica, op: OpId, from: NodeId, context: Context) {
+  const { afterWriteError } = context.rules
+  if (afterWriteError === 'count') return countCopy(state, op, from, context)
+  const isOpen = state.tasks.get(op)?.isAnswered === false
+  return afterWriteError === 'fail' && isOpen ? next(state.deleteIn(['tasks', op]), fail(op)) : next(state)
 }
 
 /** Stores hints for the replicas that did not acknowledge a write in time. */

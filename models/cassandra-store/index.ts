@@ -5,6 +5,7 @@ export { cassandraStore } from './model.js'
 export { /** @deprecated Internal. */ backgroundEffects as upkeep, compact, isLate, stamp,
   /** @deprecated Internal. */ storeIfNewer as keep, /** @deprecated Internal. */ unsyncedPeers as disagreeing,
   /** @deprecated Internal. */ visibleCell as shown } from './storage.js'
-export { lateWritesStored, noGrace, noTieBreak, tieGoesToValue } from './variants.js'
+export { errorCountsAsCopy, errorFailsWrite, failedWriteReplayed, lateWritesStored, noGrace, noTieBreak,
+  tieGoesToValue } from './variants.js'
 export { type CassandraStore, Cell, type Context, complete, type Message, next, others, protocol, Replica, role, send,
   setTimer, sync, Task, variant, wins } from './vocabulary.js'

@@ -2,29 +2,32 @@
  * Cassandra: last-write-wins by coordinator timestamps, with deletions as tombstones that expire.
  *
  * Source: Apache Cassandra documentation, "Dynamo" (replication, tunable consistency, last write wins), "Read repair",
- *   "Hints", "Tombstones", "Repair"; `conf/cassandra.yaml`, `commitlog_sync`.
+ *   "Hints", "Tombstones", "Repair"; `conf/cassandra.yaml`, `commitlog_sync`; scylladb/scylladb#6082.
  * Faithful: any replica coordinates; timestamps come from the client, or increase monotonically at the coordinator;
  *   tombstones win ties, then the larger value; blocking read repair among the contacted replicas; the coordinator
  *   stores hints for replicas that time out, and replays them until acknowledged; compaction purges tombstones after
  *   `gc_grace_seconds`, optionally only once repaired; reads ignore expired tombstones; messages and hints older than
- *   the grace period are dropped; a replica acknowledges before or after syncing its commit log.
- * Left out: partitioning (all nodes hold one column), Merkle trees (cells are compared directly), TTLs, errors (an
- *   operation with too few replicas blocks instead of failing). Clocks are coarse, so ties are more frequent than with
- *   microseconds.
- * Assumes: cells and hints survive a process crash. With `commitlog_sync: periodic`, a power failure precedes the first
- *   sync and loses every write. A replica that knows all others are up to date does not repeat anti-entropy. Faults are
- *   those of the configuration.
+ *   the grace period are dropped; a replica acknowledges before or after syncing its commit log; with `errors`, a write
+ *   can fail at a replica before or after the commit log.
+ * Left out: partitioning (all nodes hold one column), Merkle trees (cells are compared directly), TTLs, errors in reads,
+ *   repairs and a coordinator's own copy, errors to clients (an operation with too few replicas blocks instead of
+ *   failing). Clocks are coarse, so ties are more frequent than with microseconds.
+ * Assumes: cells and hints survive a process crash. A failed write leaves the commit log within the grace period, which
+ *   is the repair that the report proposes. With `commitlog_sync: periodic`, a power failure precedes the first sync
+ *   and loses every write. A replica that knows all others are up to date does not repeat anti-entropy. Faults are those
+ *   of the configuration.
  */
 import type { NodeId } from '../../kernel/index.js'
-import { configs, conflict, fields } from './configs.js'
-import { afterRepair, conclude, read, settle, store, storeHints, write } from './coordinator.js'
+import { addedConfigs, configs, conflict, fields } from './configs.js'
+import { afterRepair, conclude, countCopy, onWriteError, read, store, storeHints, write } from './coordinator.js'
 import { backgroundEffects, compact, isLate, stamp, storeIfNewer, unsyncedPeers, visibleCell } from './storage.js'
 import { Cell, type Context, type Message, next, protocol, Replica, role, send, setTimer, wins } from './vocabulary.js'
+import { failWrite, overload, overloadTimer, replayLog } from './write-errors.js'
 
 /** Whether a response is obsolete, because its operation has left that phase. */
 function isObsolete({ tasks }: Replica, message: Message): boolean {
   if (message.type === 'got') return tasks.get(message.op)?.phase !== 'reading'
-  if (message.type === 'mutated') return tasks.get(message.op)?.phase !== 'writing'
+  if (message.type === 'mutated' || message.type === 'write-error') return tasks.get(message.op)?.phase !== 'writing'
   return message.type === 'repaired' && tasks.get(message.op)?.phase !== 'repairing'
 }
 
@@ -36,8 +39,8 @@ function mergeFromPeer(state: Replica, from: NodeId, cell: Cell, context: Contex
 }
 
 const replica = role({
-  init: () => Replica(),
-  durable: ['cell', 'hints'],
+  init: (context) => next(Replica(), ...overloadTimer(Replica(), context)),
+  durable: ['cell', 'hints', 'unapplied', 'errors'],
   buffered: true,
   obsolete: isObsolete,
   invoke: {
@@ -58,15 +61,12 @@ const replica = role({
     },
     mutate: (state, { from, op, cell, sentAt }, context) => {
       if (isLate(sentAt, context)) return next(state)
+      if (state.failsNext !== null) return failWrite(state, from, op, cell, context)
       const kept = storeIfNewer(state, cell, context)
       return next(kept, send(from, { type: 'mutated', op }), ...backgroundEffects(kept, context))
     },
-    mutated: (state, { from, op }, context) => {
-      const task = state.tasks.get(op)
-      if (task?.phase !== 'writing') return next(state)
-      const step = settle(state, op, task.set('missing', task.missing.delete(from)), context)
-      return next(step.state, ...step.effects)
-    },
+    mutated: (state, { from, op }, context) => countCopy(state, op, from, context),
+    'write-error': (state, { from, op }, context) => onWriteError(state, op, from, context),
     repair: (state, { from, op, cell, sentAt }, context) => {
       if (isLate(sentAt, context)) return next(state)
       const kept = storeIfNewer(state, cell, context)
@@ -119,23 +119,34 @@ const replica = role({
       const compacted = compact(state, context)
       return next(compacted, ...backgroundEffects(compacted, context))
     },
+    overload,
   },
   // Assumes that after a restart, the clock has passed the stored cell's timestamp.
-  recover: (state, context) =>
-    next(
+  recover: (crashed, context) => {
+    const state = replayLog(crashed, context)
+    return next(
       state.set('lastTimestamp', state.cell.timestamp),
       ...(state.hints.isEmpty() ? [] : [setTimer('hints')]),
       ...backgroundEffects(state, context),
-    ),
+      ...overloadTimer(state, context),
+    )
+  },
 })
 
 export const cassandraStore = protocol({
   name: 'cassandra-store',
   source: 'Apache Cassandra documentation: "Dynamo", "Read repair", "Hints", "Tombstones", "Repair"',
   roles: { replica },
-  rules: { wins, grace: ({ grace }) => grace, dropsLate: true },
+  rules: {
+    wins,
+    grace: ({ grace }) => grace,
+    dropsLate: true,
+    afterWriteError: 'wait',
+    replays: ({ timestamp }, context) => !isLate(timestamp, context),
+  },
   cluster: ({ replicas }) => ({ replica: replicas }),
   configs,
+  addedConfigs,
   fields,
   conflict,
   workload: ({ clients }) => clients,

@@ -17,3 +17,14 @@ export const tieGoesToValue = variant(cassandraStore, 'tie-goes-to-value', {
 
 /** Arbitrarily delayed writes are stored, even after the tombstone that should shadow them is purged. */
 export const lateWritesStored = variant(cassandraStore, 'late-writes-stored', { rules: { dropsLate: false } })
+
+/** A restart replays a failed write of any age, even after its tombstone is purged (scylladb/scylladb#6082). */
+export const failedWriteReplayed = variant(cassandraStore, 'failed-write-replayed', { rules: { replays: () => true } })
+
+/** The coordinator counts every response towards the consistency level, even an error. */
+export const errorCountsAsCopy = variant(cassandraStore, 'error-counts-as-copy', {
+  rules: { afterWriteError: 'count' },
+})
+
+/** After one replica's error, the coordinator tells the client that the write had no effect. */
+export const errorFailsWrite = variant(cassandraStore, 'error-fails-write', { rules: { afterWriteError: 'fail' } })

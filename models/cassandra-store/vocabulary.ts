@@ -25,6 +25,7 @@ export type Message =
   | { type: 'got'; op: OpId; cell: Cell; sentAt: number }
   | { type: 'mutate' | 'repair'; op: OpId; cell: Cell; sentAt: number }
   | { type: 'mutated' | 'repaired'; op: OpId }
+  | { type: 'write-error'; op: OpId }
   | { type: 'hint'; cell: Cell }
   | { type: 'hint-stored'; cell: Cell }
   | { type: 'compare' | 'compared'; cell: Cell; sentAt: number }
@@ -32,7 +33,7 @@ export type Message =
 export interface CassandraStore {
   role: 'replica'
   message: Message
-  timer: 'write-timeout' | 'hints' | 'anti-entropy' | 'compaction'
+  timer: 'write-timeout' | 'hints' | 'anti-entropy' | 'compaction' | 'overload'
   operation: Request
   config: Config
   rules: {
@@ -41,10 +42,15 @@ export interface CassandraStore {
     grace: (config: Config) => number
     /** Whether messages delayed for the whole grace period are dropped. */
     dropsLate: boolean
+    /** What a coordinator does when a replica reports an error: wait for the others, count it as a copy, or fail the write. */
+    afterWriteError: 'wait' | 'count' | 'fail'
+    /** Whether a restart applies this failed write from the commit log. The tombstone that covered it may be gone by then. */
+    replays: (cell: Cell, context: Context) => boolean
   }
 }
 
-export const { role, next, send, setTimer, sync, complete, protocol, variant } = vocabulary<CassandraStore>()
+export const { role, next, send, setTimer, sync, complete, fail, choose, protocol, variant } =
+  vocabulary<CassandraStore>()
 export type Context = ContextOf<CassandraStore>
 
 /** An operation at its coordinator. A write stays until every replica has acknowledged it or has a hint. */
@@ -70,6 +76,12 @@ export const Replica = Record({
   agreed: Set<NodeId>(),
   /** Time of the last addition to `agreed`. */
   agreedAt: 0,
+  /** The latest failed write that is in the commit log, but not in `cell`. */
+  unapplied: Cell(),
+  /** Where the next write from a coordinator fails, if it does. */
+  failsNext: null as 'before-log' | 'after-log' | null,
+  /** The number of errors reported so far. */
+  errors: 0,
 })
 export type Replica = ReturnType<typeof Replica>
 

@@ -33,6 +33,10 @@ export const losesAcknowledged = (config: CassandraStoreConfig): boolean => {
 export const powerLosses = ({ crash = 0, unsynced = 0 }: CassandraStoreConfig['faults']): number =>
   Math.min(crash, unsynced)
 
+/** The number of replicas at which one write may fail. A coordinator's own copy never fails. */
+export const failingReplicas = (config: CassandraStoreConfig): number =>
+  (config.errors ?? 0) > 0 && updatesOf(config).length > 0 ? config.replicas - 1 : 0
+
 const stampOf = (update: Update): number | undefined => (update.f === 'write' ? update.timestamp : undefined)
 /** On equal timestamps, a tombstone wins, and otherwise the larger value. */
 const winsTie = (a: Update, b: Update): boolean =>

@@ -7,6 +7,7 @@ import { mayStaySplit, permanentCrashes } from '../../../models/index.js'
 import { canReadWritten, onSomeKey, twoClientsMatch } from '../../oracles/workload.js'
 import {
   type CassandraStoreConfig,
+  failingReplicas,
   hasEnoughReplicas,
   losesAcknowledged,
   powerLosses,
@@ -50,12 +51,24 @@ const readsElsewhere = ({ clients }: CassandraStoreConfig): boolean =>
     return isWritten && requests.slice(deletion).some(({ f, at }) => f === 'read' && at !== requests[deletion]!.at)
   })
 
+/**
+ * Whether one replica takes every deletion and answers every read alone. Without anti-entropy, only a write can then bring it
+ * the deleted value, and a write expires no later than the tombstone that covers it.
+ */
+const readsOwnTombstone = ({ clients, readLevel, antiEntropy, grace, clock }: CassandraStoreConfig): boolean =>
+  readLevel === 1 &&
+  !antiEntropy &&
+  grace > 0 &&
+  clock.skew === 0 &&
+  new Set(clients.flat().flatMap(({ f, at }) => (f === 'write' ? [] : [at]))).size === 1
+
 /** Explains why a deleted value may reappear; `null` if that needs several conditions to coincide. */
 export function resurrectedBecause(config: CassandraStoreConfig): string | null | undefined {
   const { clock, faults, grace, purge, timeouts, replicas, antiEntropy } = config
   if (!hasEnoughReplicas(config) || !isReadAfterDeletion(config)) return undefined
   if (losesAcknowledged(config)) return null
   const isOutranked = timestampInversions(config).some(([early, late]) => early.f === 'write' && late.f === 'delete')
+  if (!isOutranked && readsOwnTombstone(config)) return undefined
   if (!quorumsIntersect(config) && readsElsewhere(config))
     return 'R + W does not exceed N: a read can miss every replica that has the tombstone'
   if (!quorumsIntersect(config) || isOutranked) return null
@@ -63,7 +76,7 @@ export function resurrectedBecause(config: CassandraStoreConfig): string | null 
   if (replicas === 1 || !mayPurge || clock.horizon < grace) return undefined
   if (purge === 'after-repair') return grace > 0 || !antiEntropy ? undefined : null
   const mayMiss = (faults.loss ?? 0) + (faults.partition ?? 0) + (faults.pause ?? 0) + (faults.crash ?? 0) > 0
-  if (grace > 0 && clock.prompt && !mayMiss) return undefined
+  if (grace > 0 && clock.prompt && !mayMiss && failingReplicas(config) === 0) return undefined
   return grace > 0 && clock.prompt && (faults.partition ?? 0) > 0 && !mayStaySplit(faults)
     ? 'a replica is unreachable for longer than gc_grace_seconds; by the time it returns the others have purged the tombstone, so its old value wins'
     : null
@@ -75,6 +88,9 @@ export function unansweredBecause(config: CassandraStoreConfig): string | undefi
   const out = permanentCrashes(faults) + (faults.loss ?? 0)
   const left = Math.max(1, replicas - out)
   if (needed > left) return `operations need ${needed} of ${replicas} replicas, but as few as ${left} may respond`
+  const storing = Math.max(1, left - failingReplicas(config))
+  if (failingReplicas(config) > 0 && writeLevel > storing)
+    return `writes need ${writeLevel} of ${replicas} replicas, but as few as ${storing} may store them without an error`
   const mayRepair =
     readRepair === 'blocking' && readLevel > 1 && (canReadWritten(clients) || isReadAfterDeletion(config))
   return mayRepair && out > 0 ? 'a read blocks on a stale replica that never acknowledges the read repair' : undefined
@@ -89,6 +105,10 @@ export function divergedBecause(config: CassandraStoreConfig): string | null | u
   const { loss = 0, crash = 0 } = faults
   if (replicas > 1 && losesAcknowledged(config))
     return antiEntropy ? null : 'a replica that lost power is missing writes, and they are never retransmitted'
+  if (!antiEntropy && failingReplicas(config) > 0) {
+    const mayBeResent = hints || (readRepair === 'blocking' && readLevel === replicas)
+    return mayBeResent ? null : 'a write that failed at a replica is never retransmitted'
+  }
   if (replicas === 1 || antiEntropy || !(loss > 0 || mayBeLate(config))) return undefined
   if (hints) return crash === 0 && writeLevel <= replicas - loss && !mayBeLate(config) ? undefined : null
   if (readRepair === 'blocking' && readLevel === replicas) return null

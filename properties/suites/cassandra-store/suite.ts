@@ -10,9 +10,17 @@ import { mayStaySplit, permanentCrashes } from '../../../models/index.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { always, finallyHolds, none, sometimes } from '../../kinds/property.js'
 import type { Remedy } from '../../kinds/remedy.js'
+import { lemma } from '../../oracles/lemma.js'
 import { countPending, explainBlocked, operationSpans } from '../../oracles/operations.js'
 import { canReadWritten } from '../../oracles/workload.js'
-import { type CassandraStoreConfig, cassandraLevels, deletes, hasEnoughReplicas, updatesOf } from './levels.js'
+import {
+  type CassandraStoreConfig,
+  cassandraLevels,
+  deletes,
+  failingReplicas,
+  hasEnoughReplicas,
+  updatesOf,
+} from './levels.js'
 import { divergedBecause, resurrectedBecause, unansweredBecause, writeDroppedBecause } from './reasons.js'
 
 type View = ViewOf<typeof cassandraStore>
@@ -103,7 +111,11 @@ const converged = finallyHolds<View>(
   {
     title: 'all replicas eventually converge',
     only: (config) => !deletes(config) && permanentCrashes(config.faults) === 0 && !mayStaySplit(config.faults),
-    remedies: syncCommitLog,
+    remedies: (config) => [
+      ...syncCommitLog(config),
+      // Anti-entropy runs on timers, so it needs a budget of timeouts.
+      ...(failingReplicas(config) > 0 ? [{ antiEntropy: true, timeouts: Math.max(config.timeouts, 20) }] : []),
+    ],
     refuted: divergedBecause,
     explain: explainCells,
   },
@@ -117,10 +129,65 @@ const writesAtSeveral = (config: CassandraStoreConfig): boolean => {
 
 const reads = (view: View) => operationSpans(view).filter(({ f, isOk }) => f === 'read' && isOk)
 
+/** These show that the runs exercise the mechanisms of this design. Another design may lack them. */
+const internalWitnesses = [
+  sometimes<View>(
+    'replicas disagree',
+    ({ nodes }) => nodes.replica.some(({ cell }) => !cell.equals(nodes.replica[0]!.cell)),
+    { only: (config) => config.replicas > 1 && updatesOf(config).length > 0 },
+  ),
+  sometimes<View>(
+    'two writes have the same timestamp',
+    ({ nodes }) =>
+      nodes.replica.some(({ cell }) =>
+        nodes.replica.some((other) => other.cell.timestamp === cell.timestamp && other.cell.value !== cell.value),
+      ),
+    { only: writesAtSeveral },
+  ),
+  sometimes<View>('a hint is stored', ({ nodes }) => nodes.replica.some(({ hints }) => !hints.isEmpty()), {
+    only: (config) =>
+      config.hints && config.timeouts > 0 && config.writeLevel < config.replicas && updatesOf(config).length > 0,
+  }),
+  sometimes<View>(
+    'a tombstone is collected',
+    (view) =>
+      operationSpans(view).some(({ f, isOk }) => f === 'delete' && isOk) &&
+      view.nodes.replica.some(({ cell }) => cell.kind === 'nothing'),
+    {
+      title: 'a tombstone is garbage-collected',
+      only: (config) => {
+        const { purge, antiEntropy, clock, grace, timeouts } = config
+        const ages = purge === 'after-grace' ? clock.horizon >= grace : antiEntropy && clock.horizon > grace
+        return deletes(config) && hasEnoughReplicas(config) && timeouts > 0 && ages
+      },
+    },
+  ),
+]
+
+const mayFail = (config: CassandraStoreConfig): boolean => failingReplicas(config) > 0
+
+/** These are no lemmas, so that a variant cannot pass by replacing the handler in which a write fails. */
+const errorWitnesses = [
+  sometimes<View>(
+    'a write fails before the commit log',
+    ({ inFlight, stateOf }) =>
+      inFlight.some(
+        ({ from, message }) => message.type === 'write-error' && stateOf(from).unapplied.kind === 'nothing',
+      ),
+    { only: mayFail },
+  ),
+  sometimes<View>(
+    'a write fails after the commit log',
+    ({ nodes }) => nodes.replica.some(({ unapplied }) => unapplied.kind !== 'nothing'),
+    { only: mayFail },
+  ),
+]
+
 const write = { f: 'write', value: 1, at: 'replica1' } as const
 const oneTick = { horizon: 1, skew: 0, prompt: true }
 const remove = { f: 'delete', at: 'replica2' } as const
 const readAt = (replica: number) => ({ f: 'read', at: `replica${replica}` }) as const
+const writeAndRead = { clients: [[write], [readAt(2)]] }
 
 export const cassandraStoreSuite = catalogueSuite(
   cassandraStore,
@@ -137,37 +204,8 @@ export const cassandraStoreSuite = catalogueSuite(
     sometimes('a read finds a value', (view) => reads(view).some(({ value }) => value !== null), {
       only: (config) => canReadWritten(config.clients) && hasEnoughReplicas(config),
     }),
-    sometimes(
-      'replicas disagree',
-      ({ nodes }) => nodes.replica.some(({ cell }) => !cell.equals(nodes.replica[0]!.cell)),
-      { only: (config) => config.replicas > 1 && updatesOf(config).length > 0 },
-    ),
-    sometimes(
-      'two writes have the same timestamp',
-      ({ nodes }) =>
-        nodes.replica.some(({ cell }) =>
-          nodes.replica.some((other) => other.cell.timestamp === cell.timestamp && other.cell.value !== cell.value),
-        ),
-      { only: writesAtSeveral },
-    ),
-    sometimes('a hint is stored', ({ nodes }) => nodes.replica.some(({ hints }) => !hints.isEmpty()), {
-      only: (config) =>
-        config.hints && config.timeouts > 0 && config.writeLevel < config.replicas && updatesOf(config).length > 0,
-    }),
-    sometimes(
-      'a tombstone is collected',
-      (view) =>
-        operationSpans(view).some(({ f, isOk }) => f === 'delete' && isOk) &&
-        view.nodes.replica.some(({ cell }) => cell.kind === 'nothing'),
-      {
-        title: 'a tombstone is garbage-collected',
-        only: (config) => {
-          const { purge, antiEntropy, clock, grace, timeouts } = config
-          const ages = purge === 'after-grace' ? clock.horizon >= grace : antiEntropy && clock.horizon > grace
-          return deletes(config) && hasEnoughReplicas(config) && timeouts > 0 && ages
-        },
-      },
-    ),
+    ...errorWitnesses,
+    ...internalWitnesses.map(lemma),
   ],
   {
     summary:
@@ -194,6 +232,8 @@ export const cassandraStoreSuite = catalogueSuite(
       'power-failure': { without: [converged.name] },
       'power-failure-batch': {},
       'quorum-crashes': {},
+      'write-error': { config: 'quorum-errors', fields: writeAndRead, without: [available.name, converged.name] },
+      'deletion-errors': {},
     },
     variants: [
       {
@@ -233,6 +273,32 @@ export const cassandraStoreSuite = catalogueSuite(
         },
         about: 'a write that was delayed for longer than the tombstone lifetime is still applied',
         fix: 'drop writes that are older than gc_grace_seconds',
+      },
+      {
+        variant: model.failedWriteReplayed,
+        caughtBy: noResurrection.name,
+        config: 'deletion-errors',
+        exhaustive: { 'deletion-errors': {} },
+        about:
+          'a write that failed after the commit log is replayed by a restart, when its tombstone is already purged',
+        fix: 'discard commit log entries before gc_grace_seconds have passed',
+      },
+      {
+        variant: model.errorCountsAsCopy,
+        caughtBy: 'linearizable',
+        config: 'quorum-errors',
+        exhaustive: { 'write-error': { fields: writeAndRead } },
+        about: "the coordinator counts a replica's error towards the consistency level, so a read can miss the write",
+        fix: 'count only the replicas that have stored the write',
+      },
+      {
+        variant: model.errorFailsWrite,
+        caughtBy: 'linearizable',
+        config: 'quorum-errors',
+        exhaustive: { 'write-error': { fields: writeAndRead } },
+        about:
+          "after one replica's error the client is told that the write had no effect, although other replicas keep it",
+        fix: 'wait for the other replicas, and report an unknown outcome if too few store the write',
       },
     ],
   },
