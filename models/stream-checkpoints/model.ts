@@ -22,7 +22,7 @@
 import { addedConfigs, configs, conflict, fields, withOneLess } from './configs.js'
 import { begin, beginCheckpoint, receive } from './coordinator.js'
 import { added, recovery, takenBack } from './observers.js'
-import { FallibleTable, type Message, Operator, protocol, role, Source, Table } from './state.js'
+import { type Message, Operator, protocol, role, Source, Table } from './state.js'
 import { receive as ofTable } from './table.js'
 import { flush, operator as ofOperator, source as ofSource, read, recover, register } from './tasks.js'
 
@@ -51,11 +51,7 @@ const operator = role({
   timeout: { flush },
   recover,
 })
-const table = role({
-  reliable: true,
-  init: ({ config }): Table => (config.errors ? FallibleTable() : Table()),
-  receive: ofTable,
-})
+const table = role({ reliable: true, init: () => Table(), receive: ofTable })
 
 export const streamCheckpoints = protocol({
   name: 'stream-checkpoints',

@@ -110,21 +110,14 @@ export type Operator = ReturnType<typeof Operator>
 
 export type FlushError = 'error before the flush' | 'error after the flush'
 
-const tableFields = {
+export const Table = Record({
   role: 'table' as const,
   /** The counts visible to readers. */
   counts: Map<string, number>(),
   /** The orders in each uncommitted transaction. */
   open: Map<string, List<Order>>(),
   committed: Set<string>(),
-}
-type TableFields = typeof tableFields & { errors?: List<FlushError> }
-
-export const Table = Record<TableFields>(tableFields)
+  /** The errors reported so far, which count against the budget. */
+  errors: List<FlushError>(),
+})
 export type Table = ReturnType<typeof Table>
-
-/**
- * The table of a configuration with `errors`, which lists those that it has reported. Other configurations lack the
- * field, because a stored trace fits a model only if their initial states are equal.
- */
-export const FallibleTable = Record<TableFields>({ ...tableFields, errors: List() })

@@ -15,7 +15,7 @@ const USUAL_NAMES: Readonly<Record<string, readonly string[]>> = {
   'two-phase-commit': ['2pc', '2-phase-commit'],
   'idempotent-sink': ['sink', 'sinks', 'idempotent-sinks'],
   'xa-commit': ['xa', 'xa-transactions', 'jta', 'transaction-manager'],
-  'change-feed': ['change-feeds', 'changes-feed', 'catch-up'],
+  'change-feed': ['change-feeds', 'changes-feed', 'catch-up', 'active-active'],
   'upsert-sink': ['cdc', 'cdc-sink', 'change-data-capture', 'upsert', 'upserts'],
 }
 

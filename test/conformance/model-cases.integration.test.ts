@@ -9,6 +9,7 @@ const SUBJECTS = [
   'contracts',
   'deep',
   'evidence',
+  'families',
   'first-hour',
   'liveness',
   'models',

@@ -1,5 +1,5 @@
 /**
- * Published optimisations and bugs of the seven main families and two others, each with its right answer (model-labelled).
+ * Published optimisations and bugs of the seven main families and their relatives, each with its right answer (model-labelled).
  * A `.ts` file is a variant, and a `.diff` edits the copy that `faultline init --from` writes. Each file says what it changes.
  */
 
@@ -31,6 +31,7 @@ export const DESIGNS: readonly Design[] = [
   { file: 'leaders-site-priority.ts', family: 'multi-leader', answer: 'trade', config: 'last-write-wins' },
   { file: 'bug-leaders-birth-time.diff', family: 'multi-leader', answer: 'bug', config: 'last-write-wins' },
   { file: 'bug-leaders-one-zone.diff', family: 'multi-leader', answer: 'bug' },
+  { file: 'bug-leaders-first-revision.ts', family: 'multi-leader', answer: 'bug', config: 'ring-siblings' },
   { file: 'crdt-push-pull.ts', family: 'crdt-state', answer: 'correct', config: 'general-lww-register' },
   { file: 'crdt-causal-length-set.diff', family: 'crdt-state', answer: 'trade', config: 'cl-set' },
   { file: 'bug-crdt-merge-drops-time.diff', family: 'crdt-state', answer: 'bug', config: 'lww-register' },
@@ -61,4 +62,25 @@ export const DESIGNS: readonly Design[] = [
   { file: 'orchestrated-parallel-undo.ts', family: 'orchestrated-saga', answer: 'correct', config: 'calm', needsWaiver: true },
   { file: 'bug-orchestrated-pays-double.ts', family: 'orchestrated-saga', answer: 'bug', config: 'calm' },
   { file: 'table-list-first.ts', family: 'optimistic-commit', answer: 'correct', config: 'write-serializable' },
+  { file: 'xa-early-response.ts', family: 'xa-commit', answer: 'correct', config: 'failing-log' },
+  { file: 'xa-sequential.ts', family: 'xa-commit', answer: 'correct', config: 'willing' },
+  { file: 'xa-one-phase.ts', family: 'xa-commit', answer: 'correct', config: 'sole-participant' },
+  { file: 'bug-xa-abandons-branch.ts', family: 'xa-commit', answer: 'bug', config: 'willing' },
+  { file: 'bug-xa-commits-unprepared.ts', family: 'xa-commit', answer: 'bug', config: 'willing' },
+  { file: 'bug-xa-retries-read-only.ts', family: 'xa-commit', answer: 'bug', config: 'general' },
+  { file: 'feed-no-echo.ts', family: 'change-feed', answer: 'correct', config: 'chain' },
+  { file: 'feed-buffered-apply.ts', family: 'change-feed', answer: 'correct', config: 'chain-restart', needsWaiver: true },
+  { file: 'bug-feed-purges-tombstones.ts', family: 'change-feed', answer: 'bug', config: 'created-again' },
+  { file: 'bug-feed-buffered-unrecorded.ts', family: 'change-feed', answer: 'bug', config: 'chain-restart' },
+  { file: 'upsert-coalesces.ts', family: 'upsert-sink', answer: 'correct', config: 'tombstones' },
+  { file: 'upsert-rewinds.ts', family: 'upsert-sink', answer: 'correct', config: 'tombstones' },
+  { file: 'bug-upsert-split-commit.ts', family: 'upsert-sink', answer: 'bug', config: 'general-stored-offset' },
+  { file: 'crdt-yata.diff', family: 'crdt-operations', answer: 'correct', config: 'list-wide' },
+  { file: 'bug-crdt-yata-origin.diff', family: 'crdt-operations', answer: 'bug', config: 'general-list' },
+  { file: 'crdt-delta-unbuffered.ts', family: 'crdt-delta', answer: 'correct', config: 'three-replicas', needsWaiver: true },
+  { file: 'citus-deletes-records.ts', family: 'citus', answer: 'correct', config: 'recovery' },
+  { file: 'raft-combined-abstains.ts', family: 'raft-combined', answer: 'correct', config: 'leader-leaves', needsWaiver: true },
+  { file: 'stream-deduplicating-table.ts', family: 'stream-checkpoints', answer: 'correct', config: 'transaction', needsWaiver: true },
+  { file: 'cassandra-log-keeps-tombstone.ts', family: 'cassandra-store', answer: 'correct', config: 'deletion-errors' },
+  { file: 'dynamo-uncounted-hints.ts', family: 'dynamo-store', answer: 'correct', config: 'cart-hints-lost-disk', needsWaiver: true },
 ]
