@@ -84,6 +84,13 @@ test('lists levels individually if one is not as expected', () => {
   expect(text).not.toContain('consistency:')
 })
 
+test('lists a certain violation, even of a lemma, before those that may be inherited', () => {
+  const inherited = { from: 'base', status: 'unknown', reason: 'the check ended before the comparison', compared: 0 }
+  const undecided = ['a', 'b', 'c', 'd', 'e'].map((name) => ({ ...level(name, 'invalid', 'holds'), inherited }))
+  const text = linesOf(...undecided, { ...level('ordered', 'invalid', 'holds'), lemma: true })
+  expect(text.match(/violated[^']*'(\w+)'/)[1]).toBe('ordered')
+})
+
 test('in a suite of many configurations, those with equal passes share a line', () => {
   const property = { name: 'ends', kind: 'eventually', verdict: 'valid', expected: 'holds' }
   const proved = outcomeOf('majority', [property] as never)

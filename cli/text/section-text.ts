@@ -180,10 +180,16 @@ function originText(outcome: TargetOutcome, property: CheckedProperty): string {
   return `${trace ? `${count(trace.steps.length, 'step')}, ` : ''}${runSourceText(outcome, property)}`
 }
 
+const mayBeInherited = ({ inherited }: CheckedProperty): boolean => inherited?.status === 'unknown'
+
+/** Only a few violations are listed, so one that the base may share must not displace one that fails the check. */
+const certainFirst = (a: CheckedProperty, b: CheckedProperty): number =>
+  Number(mayBeInherited(a)) - Number(mayBeInherited(b)) || contractFirst(a, b)
+
 /** What needs attention comes first, each on a line of its own, and then what passed. */
 function resultTexts(outcome: TargetOutcome, width: number): string[] {
   const { properties } = outcome
-  const violated = properties.filter(({ verdict }) => verdict === 'invalid').sort(contractFirst)
+  const violated = properties.filter(({ verdict }) => verdict === 'invalid').sort(certainFirst)
   const [known, unexpected] = [violated.filter(isKnown), violated.filter((each) => !isKnown(each))]
   const listed =
     isVerbose() || unexpected.length <= VIOLATIONS_MAX + 1 ? unexpected : unexpected.slice(0, VIOLATIONS_MAX)

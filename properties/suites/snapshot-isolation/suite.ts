@@ -9,6 +9,7 @@ import { type Config, snapshotIsolation, valueAt } from '../../../models/snapsho
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { finallyHolds, sometimes } from '../../kinds/property.js'
 import { isolationLattice } from '../../oracles/lattices/index.js'
+import { lemma } from '../../oracles/lemma.js'
 import { countPending } from '../../oracles/operations.js'
 import {
   atomicVisibility,
@@ -74,10 +75,11 @@ export const snapshotIsolationSuite = catalogueSuite(
   snapshotIsolation,
   [
     ...levels,
-    firstCommitterWins,
-    oneSnapshot,
+    // The lemmas take a snapshot for a commit timestamp. The levels judge any design by its history alone.
+    lemma(firstCommitterWins),
+    lemma(oneSnapshot),
     atomicVisibility,
-    noPivot,
+    lemma(noPivot),
     answered,
     sometimes('a transaction commits', ({ history }) => history.some(({ type }) => type === 'ok')),
     sometimes(
