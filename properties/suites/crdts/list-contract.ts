@@ -4,7 +4,6 @@
  */
 import { showValue } from '../../../checkers/history/index.js'
 import type { Json } from '../../../kernel/index.js'
-import type { StepEvent } from '../../../kernel/system/index.js'
 import { forEachNodeStep } from '../../kinds/node-steps.js'
 import type { Property } from '../../kinds/property-types.js'
 import { everyStep } from '../../kinds/step.js'
@@ -13,13 +12,18 @@ import type { Replicated } from './promises.js'
 
 type Elements = readonly unknown[]
 
+/** Only an `invoke` event has an operation. The key of an insertion is the element that it follows. */
+interface ListEvent {
+  readonly operation?: { readonly f: string; readonly key?: unknown; readonly value?: unknown }
+}
+
 /** Describes what is wrong with a change of one replica's list. */
-type FindFlaw = (before: Elements, after: Elements, event: StepEvent) => string | undefined
+type FindFlaw = (before: Elements, after: Elements, event: ListEvent) => string | undefined
 
 /** No tie-break applies at the source, where nothing is concurrent with the insertion. */
-const findMisplacedInsertion: FindFlaw = (before, after, event) => {
-  if (event.type !== 'invoke' || event.operation.f !== 'insert') return undefined
-  const { key = null, value } = event.operation
+const findMisplacedInsertion: FindFlaw = (before, after, { operation }) => {
+  if (operation?.f !== 'insert') return undefined
+  const { key = null, value } = operation
   // Other properties judge an insertion that is refused or lost.
   if (before.includes(value) || !after.includes(value)) return undefined
   if ((after[after.indexOf(value) - 1] ?? null) === key) return undefined
@@ -46,14 +50,14 @@ export function listContract<View extends Replicated<{ readonly content: unknown
       name,
       forEachNodeStep<View, 'replica'>(
         'replica',
-        (before, after, event) => findFlaw(elementsOf(before), elementsOf(after), event as StepEvent) === undefined,
+        (before, after, event) => findFlaw(elementsOf(before), elementsOf(after), event as ListEvent) === undefined,
       ),
       {
         only: insertsElements,
         explain: (before, after, event) =>
           after.ids.replica.flatMap((id) => {
             const [was, is] = [elementsOf(before.stateOf(id)), elementsOf(after.stateOf(id))]
-            const flaw = findFlaw(was, is, event as StepEvent)
+            const flaw = findFlaw(was, is, event as ListEvent)
             return flaw
               ? `${id} showed ${showValue(was as Json)}, and now shows ${showValue(is as Json)}: ${flaw}.`
               : []
