@@ -85,10 +85,10 @@ test('lists levels individually if one is not as expected', () => {
 })
 
 test('lists a certain violation, even of a lemma, before those that may be inherited', () => {
-  const inherited = { from: 'base', status: 'unknown', reason: 'the check ended before the comparison', compared: 0 }
+  const inherited = { from: 'base', status: 'unknown', reason: 'the check ended', compared: 0 } as const
   const undecided = ['a', 'b', 'c', 'd', 'e'].map((name) => ({ ...level(name, 'invalid', 'holds'), inherited }))
   const text = linesOf(...undecided, { ...level('ordered', 'invalid', 'holds'), lemma: true })
-  expect(text.match(/violated[^']*'(\w+)'/)[1]).toBe('ordered')
+  expect(text.match(/violated[^']*'(\w+)'/)?.[1]).toBe('ordered')
 })
 
 test('in a suite of many configurations, those with equal passes share a line', () => {

@@ -48,11 +48,20 @@ const chain: Config = {
 }
 const fullCopy: Config = { ...pair, afterRestart: 'full-copy', faults: restart, timeouts: 0 }
 
+/**
+ * The contract judges final values, so a later update hides the damage of an earlier one. Each kind of update therefore comes
+ * last for some key, and beside a concurrent one. Increments repeat, both at one leader and by amount.
+ */
 const general: Config = {
   ...chain,
   afterRestart: 'full-copy',
   batchSize: 2,
-  clients: [[write(1, 1), remove(1), write(1, 3)], [write(2, 2, 'y')], [write(3, 4)]],
+  clients: [
+    [write(1, 1), remove(1), write(1, 3)],
+    [write(2, 2, 'y'), remove(2, 'y')],
+    [write(3, 4), write(3, 5, 'y')],
+    [increment(1, 1), increment(1, 1)],
+  ],
   faults: everyFault,
   errors: 1,
   timeouts: 6,
@@ -67,13 +76,19 @@ export const generalConfigs = {
     conflicts: 'last-write-wins',
     afterRestart: 'checkpoint',
     batchSize: 1,
-    clients: [[write(1, 1), increment(1, 1)], [remove(2), write(2, 2)], [increment(3, 2)]],
+    clients: [
+      [write(1, 1), increment(1, 1), increment(1, 2)],
+      [remove(2), write(2, 2)],
+      [increment(3, 2), remove(3)],
+    ],
   },
 } satisfies Record<string, Config>
 
 export const configs = {
   pair,
   'created-again': { ...pair, clients: [[write(1, 1), remove(1), write(1, 2)], [write(2, 3)]] },
+  /** A deletion replaces the siblings that its leader has, and no other. */
+  'deleted-siblings': { ...pair, conflicts: 'siblings', clients: [[write(1, 1), remove(1)], [write(2, 2)]] },
   unreliable: {
     ...pair,
     conflicts: 'siblings',
@@ -85,6 +100,7 @@ export const configs = {
   restart: { ...pair, clients: [[write(1, 1), write(1, 2, 'y')]], faults: restart },
   'full-copy': { ...fullCopy, clients: [[write(1, 1)], [write(2, 2), remove(2)]] },
   counter: { ...fullCopy, clients: [[increment(1, 1)], [increment(2, 2)]] },
+  'repeated-increments': { ...pair, clients: [[increment(1, 1), increment(1, 1)], [increment(2, 1)]] },
   chain,
   /** The loss stands for a batch that had not left its leader at the crash. */
   'chain-restart': { ...chain, clients: [[write(1, 1)]], faults: { ...restart, loss: 1 } },

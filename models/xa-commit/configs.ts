@@ -39,6 +39,7 @@ export const configs = {
   willing,
   'one-unwilling': { ...willing, unwilling: ['participant2'] },
   'read-only': { ...willing, readOnly: ['participant2'] },
+  'all-read-only': { ...willing, readOnly: ['participant1', 'participant2'] },
   'failing-log': { ...willing, failingCalls: ['log write'], faults: { crash: 1, restart: 1 } },
   // With a sole participant, a design may skip the vote, as XA's one-phase commit does.
   'sole-participant': { ...willing, participants: 1, errors: 2, timeouts: 3 },

@@ -85,10 +85,12 @@ export const changeFeedSuite = catalogueSuite(
     exhaustive: {
       pair: {},
       'created-again': {},
+      'deleted-siblings': {},
       unreliable: {},
       restart: {},
       'full-copy': {},
       counter: {},
+      'repeated-increments': {},
       chain: {},
       'chain-restart': {},
       mesh: {},

@@ -106,6 +106,8 @@ const noFalseAlarm = finallyHolds<View>(
   'a hazard is reported only if a branch needs repair',
   (view) => !reportsHazard(view) || some(view, 'prepared') || (some(view, 'committed') && some(view, 'aborted')),
   {
+    // After a commit in one phase whose reply is lost, the coordinator cannot know the outcome.
+    only: needsTwoPhases,
     explain: () => 'The coordinator reported a hazard, although no branch is prepared and none disagrees with another.',
   },
 )
@@ -165,7 +167,8 @@ export const xaCommitSuite = catalogueSuite(
     lemma(forgets),
     sometimes('the client is told commit', (view) => responses(view).includes('commit'), { only: mayCommit }),
     sometimes('the client is told abort', (view) => responses(view).includes('abort'), { only: needsTwoPhases }),
-    fails('prepare', mayPrepare),
+    // A design that asks one branch after another may meet a veto before any other branch prepares.
+    fails('prepare', mayLogCommit),
     fails('log write', mayLogCommit),
     fails('commit', mayLogCommit),
     fails('rollback', mayPrepare),
@@ -183,6 +186,7 @@ export const xaCommitSuite = catalogueSuite(
       willing: {},
       'one-unwilling': {},
       'read-only': {},
+      'all-read-only': {},
       'failing-log': {},
       'sole-participant': {},
       scans: {},
