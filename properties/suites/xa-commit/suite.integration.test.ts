@@ -8,7 +8,7 @@ import { xaCommitSuite } from './suite.js'
 
 describe('random runs', { tags: ['long'] }, () => describeSuite(xaCommitSuite, 1000))
 
-const { variant, next, send, complete } = vocabularyOf(xaCommit)
+const { variant, next, send, setTimer, complete } = vocabularyOf(xaCommit)
 
 /** The properties that a complete search refutes. By default there is one error per node, and no other fault. */
 function refuted(protocol: { readonly name: string }, fields: object = {}): string[] {
@@ -42,6 +42,20 @@ test('a handler that drops its error does not pass', () => {
     },
   }))
   expect(refuted(infallible)).toEqual(['a commit returns an error', 'a rollback returns an error'])
+})
+
+test('a design that meets the veto before any other branch prepares passes', () => {
+  const vetoFirst = variant(xaCommit, 'veto-first', ({ coordinator }) => ({
+    coordinator: {
+      invoke: {
+        commit(state, operation, context) {
+          const begun = coordinator.invoke.commit(state, operation, context)
+          return next(begun.state, send('participant2', { type: 'prepare' }), setTimer('votes'))
+        },
+      },
+    },
+  }))
+  expect(refuted(vetoFirst, { unwilling: ['participant2'] })).toEqual([])
 })
 
 test('ignoring an error of the log breaks atomicity, but only if the log can fail', () => {
