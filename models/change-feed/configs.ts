@@ -70,6 +70,13 @@ const general: Config = {
 export const generalConfigs = {
   general,
   'general-mesh': { ...general, links: 'mesh', conflicts: 'last-write-wins' },
+  /** Every leader writes both keys and deletes one. A design that gives up after three retries does so at the fourth error. */
+  'general-conflicts': {
+    ...general,
+    afterRestart: 'checkpoint',
+    clients: [1, 2, 3].map((at) => [write(at, at), write(at, at, 'y'), remove(at)]),
+    errors: 4,
+  },
   'general-ring': {
     ...general,
     links: 'ring',

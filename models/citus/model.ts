@@ -29,7 +29,7 @@ import {
   type TransactionRequest,
   withResults,
 } from '../stores/index.js'
-import { type Config, configs, fields } from './configs.js'
+import { addedConfigs, type Config, configs, fields } from './configs.js'
 
 const Update = Record({ op: '' as OpId, appends: List<Append>(), prepares: false })
 type Update = ReturnType<typeof Update>
@@ -201,6 +201,7 @@ export const citus = protocol({
   rules: { recoverySkipsActive: true },
   cluster: () => ({ coordinator: 1, worker: 2 }),
   configs,
+  addedConfigs,
   fields,
   conflict: ({ clients }) => findUnknownNode(clients, ['coordinator']),
   workload: ({ clients }) => clients,

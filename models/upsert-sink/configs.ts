@@ -35,11 +35,20 @@ const tombstones: Config = {
 const overwrite: Config = { ...tombstones, merge: 'overwrite', errors: 0 }
 
 const faults = { crash: 2, restart: 2, duplication: 2, partition: 1, pause: 1 }
-const general: Config = { ...tombstones, keys: 2, changes: 5, outOfOrder: true, errors: 2, faults }
+/** A design that gives up after three retries does so at the fourth error. */
+const general: Config = { ...tombstones, keys: 2, changes: 5, outOfOrder: true, errors: 4, faults }
 
 export const generalConfigs = {
   general,
   'general-stored-offset': { ...general, outOfOrder: false, merge: 'overwrite', guard: 'offset' },
+  /** An epoch does not tell a write from its copy, so nothing is duplicated. */
+  'general-fenced': {
+    ...general,
+    outOfOrder: false,
+    merge: 'overwrite',
+    guard: 'epoch',
+    faults: { ...faults, duplication: 0 },
+  },
 } satisfies Record<string, Config>
 
 export const configs = {

@@ -22,7 +22,8 @@ const general: Config = {
   ...willing,
   participants: 3,
   readOnly: ['participant3'],
-  errors: 2,
+  // A design that gives up after three retries does so at the fourth error.
+  errors: 4,
   // Failing prepares would abort nearly every random run, so they have a configuration of their own.
   failingCalls: ['log write', 'commit', 'rollback'],
   faults: everyFault,
@@ -43,6 +44,7 @@ export const configs = {
   'failing-log': { ...willing, failingCalls: ['log write'], faults: { crash: 1, restart: 1 } },
   // With a sole participant, a design may skip the vote, as XA's one-phase commit does.
   'sole-participant': { ...willing, participants: 1, errors: 2, timeouts: 3 },
+  'sole-unwilling': { ...willing, participants: 1, unwilling: ['participant'] },
   scans: { ...willing, recovery: 'scan', faults: { crash: 1, restart: 1 } },
   'shared-participants': { ...willing, coordinators: 2, recovery: 'scan', errors: 0, faults: { crash: 1, restart: 1 } },
   'coordinator-lost': { ...willing, errors: 0, faults: { crash: 1, restart: 0 } },

@@ -69,7 +69,7 @@ const firstOfEachFamily = (designs: readonly Design[]): Design[] =>
 test('every file has an answer, and every family with a bug has a correct design', () => {
   const files = readdirSync(CORPUS).filter((name) => !name.startsWith('corpus.'))
   expect(DESIGNS.map(({ file }) => file).sort()).toEqual(files.sort())
-  expect(familiesOf(bugs)).toHaveLength(12)
+  expect(familiesOf(bugs)).toHaveLength(13)
   expect(familiesOf(correct.filter(({ needsWaiver }) => !needsWaiver))).toEqual(
     expect.arrayContaining(familiesOf(bugs)),
   )

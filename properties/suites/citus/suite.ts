@@ -31,7 +31,7 @@ const pins = isolationPins(
           strongest: ['read-committed'],
           because: 'a query sees a transaction committed on one worker and still prepared on another',
         },
-  { 'concurrent-reader': ['read-atomic'] },
+  { 'concurrent-reader': ['read-atomic'], 'two-writers': ['read-atomic'] },
 )
 
 const staleRisk = (config: Config): string | undefined =>
@@ -75,7 +75,7 @@ export const citusSuite = catalogueSuite(
       limitation: 'Citus has no distributed snapshot, so keep the rows of a transaction on one worker',
     }),
     noStaleReads<View>({
-      refuted: refutedIn(['recovery'], staleRisk),
+      refuted: refutedIn(['recovery', 'two-writers'], staleRisk),
       limitation: 'Citus reports a failed COMMIT PREPARED only as a warning, and reads do not wait for recovery',
     }),
     retainsAcknowledgedWrites<View>(retained),
@@ -92,7 +92,7 @@ export const citusSuite = catalogueSuite(
   {
     summary:
       "Citus's two-phase commit and its recovery: atomic and durable, but a query across workers can see half a transaction",
-    exhaustive: { 'co-located': {}, recovery: {}, 'concurrent-reader': {} },
+    exhaustive: { 'co-located': {}, recovery: {}, 'concurrent-reader': {}, 'two-writers': {} },
     variants: [
       {
         variant: recoversActiveTransactions,

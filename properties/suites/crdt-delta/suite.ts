@@ -25,6 +25,7 @@ import { unlessWiped } from '../../oracles/wipes.js'
 import { hasAdditions, hasUpdates, removesOfOthers } from '../crdts/conditions.js'
 import { crdtContract } from '../crdts/contract.js'
 import { listContract } from '../crdts/list-contract.js'
+import { localEffects } from '../crdts/local-effect.js'
 import { crdtProperties } from '../crdts/promises.js'
 import { byMerging, monotonicState, twoReplicas } from '../crdts/shared.js'
 import { deltaLostBecause, ifDeltasArrive, sendsOnce, unknownIfListIsUnordered } from './conditions.js'
@@ -185,6 +186,7 @@ export const crdtDeltaSuite = catalogueSuite(
     contract.showsAllUpdates(ifDeltasArrive),
     contract.valuesConverge(ifDeltasArrive),
     ...listContract<View>(stateBased.list),
+    ...localEffects<View>(stateBased),
     answersLocally<View>(),
     lemma(
       always<View>('every delta that is sent carries an update', (view) => !sendsEmptyDelta(view), {

@@ -29,6 +29,7 @@ import { hasAdditions, staleForAll } from '../crdts/conditions.js'
 import { crdtContract } from '../crdts/contract.js'
 import { NEEDS_COORDINATION } from '../crdts/limitations.js'
 import { listContract } from '../crdts/list-contract.js'
+import { localEffects } from '../crdts/local-effect.js'
 import { crdtProperties, type Replication } from '../crdts/promises.js'
 import { counterLevels, twoReplicas } from '../crdts/shared.js'
 
@@ -102,6 +103,7 @@ export const crdtOperationsSuite = catalogueSuite(
     contract.showsAllUpdates({ refuted: unknownIfCrashStop }),
     contract.valuesConverge({ refuted: unknownIfCrashStop }),
     ...listContract<View>(operationBased.list),
+    ...localEffects<View>(operationBased),
     ...counterLevels,
     ...consistencyLattice<View>(
       (config) => {

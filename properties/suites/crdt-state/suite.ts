@@ -37,6 +37,7 @@ import {
 import { crdtContract } from '../crdts/contract.js'
 import { NEEDS_COORDINATION } from '../crdts/limitations.js'
 import { listContract } from '../crdts/list-contract.js'
+import { localEffects } from '../crdts/local-effect.js'
 import { crdtProperties } from '../crdts/promises.js'
 import { byMerging, counterLevels, monotonicState, twoReplicas } from '../crdts/shared.js'
 
@@ -117,6 +118,7 @@ export const crdtStateSuite = catalogueSuite(
     contract.showsAllUpdates(),
     contract.valuesConverge(),
     ...listContract<View>(stateBased.list),
+    ...localEffects<View>(stateBased),
     ...counterLevels,
     history('linearizable (set)', linearizable(specifications.set()), {
       only: (config) => isSet(config) && hasReadRequests(config),

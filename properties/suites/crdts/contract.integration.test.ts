@@ -10,6 +10,7 @@ import {
   insert,
   operationsVariants,
   remove,
+  write,
 } from '../../../models/crdts/index.js'
 import type { Rga, Vertex } from '../../../models/crdts/types/list.js'
 import type { Timestamp } from '../../../models/crdts/types/timestamp.js'
@@ -57,6 +58,29 @@ describe('crdt-operations', () => {
   test('rejects a list that converges, but ignores positions', () => {
     const appends = inserting((list, vertex) => byAge(list.push(vertex)))
     expect(brokenPromises(crdtOperationsSuite, appends, twoInsertions)).toEqual([IN_PLACE])
+  })
+
+  test('rejects a write that loses to the value which its replica showed', () => {
+    const ownClock = variant(crdtOperations, 'own-clock', ({ replica }) => ({
+      replica: {
+        invoke: {
+          write: (state, request, context) =>
+            replica.invoke.write(state, request, {
+              ...context,
+              rules: {
+                ...context.rules,
+                effect: (type, content, update, time) =>
+                  context.rules.effect(type, content, update, (time as Timestamp).set('count', 1)),
+              },
+            }),
+        },
+      },
+    }))
+    const config = { ...pair, dataType: 'lww-register', clients: [[write(1)], [write(2)]] }
+    expect(brokenPromises(crdtOperationsSuite, ownClock, config)).toContain(
+      'an update of the lww-register replaces what its replica showed',
+    )
+    expect(brokenPromises(crdtOperationsSuite, crdtOperations, config)).toEqual([])
   })
 
   test('accepts a list with another tie-break', () => {

@@ -58,6 +58,20 @@ test('a design that meets the veto before any other branch prepares passes', () 
   expect(refuted(vetoFirst, { unwilling: ['participant2'] })).toEqual([])
 })
 
+test('a sole branch that commits although it is unwilling does not pass', () => {
+  const unasked = variant(xaCommit, 'unasked', ({ participant }) => ({
+    participant: {
+      receive: {
+        prepare: (state, message, context) =>
+          participant.receive.prepare(state, message, { ...context, config: { ...context.config, unwilling: [] } }),
+      },
+    },
+  }))
+  expect(refuted(unasked, xaCommit.definition.configs['sole-unwilling'])).toContain(
+    'nothing commits if a participant is unwilling',
+  )
+})
+
 test('ignoring an error of the log breaks atomicity, but only if the log can fail', () => {
   const ignoring = variant(xaCommit, 'ignores-log-error', { rules: { afterLogError: 'commit' } })
   expect(refuted(ignoring, { ...withCrash, failingCalls: ['log write'] })).toEqual(

@@ -189,6 +189,7 @@ export const xaCommitSuite = catalogueSuite(
       'all-read-only': {},
       'failing-log': {},
       'sole-participant': {},
+      'sole-unwilling': {},
       scans: {},
       'shared-participants': {},
       'coordinator-lost': {},
