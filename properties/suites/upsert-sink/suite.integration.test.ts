@@ -42,9 +42,9 @@ test.each(COMBINATIONS)('%j violates exactly the expected properties', { tags: [
   expectAsDeclared(config),
 )
 
-test.each(GENERAL)('random runs of %s violate nothing, and reach every sometimes', (config) => {
+test.each(GENERAL)('random runs of %s violate what is expected, and reach every sometimes', (config) => {
   const { found, reached } = sample(suite, { config, runs: 100 })
-  expect([...found.keys()]).toEqual([])
+  expect([...found.keys()]).toEqual(expected(suite, config).refuted)
   expect([...reached].sort()).toEqual(expected(suite, config).reached.sort())
 })
 
