@@ -77,7 +77,7 @@ export const DESIGNS: readonly Design[] = [
   { file: 'bug-feed-first-increment.ts', family: 'change-feed', answer: 'bug', config: 'repeated-increments' },
   { file: 'bug-feed-second-tombstone.ts', family: 'change-feed', answer: 'bug', config: 'general-conflicts' },
   { file: 'upsert-coalesces.ts', family: 'upsert-sink', answer: 'correct', config: 'tombstones' },
-  { file: 'upsert-rewinds.ts', family: 'upsert-sink', answer: 'correct', config: 'tombstones' },
+  { file: 'upsert-rewinds.ts', family: 'upsert-sink', answer: 'trade', config: 'general-fenced' },
   { file: 'bug-upsert-gives-up.ts', family: 'upsert-sink', answer: 'bug', config: 'general' },
   { file: 'bug-upsert-split-commit.ts', family: 'upsert-sink', answer: 'bug', config: 'general-stored-offset' },
   { file: 'crdt-yata.diff', family: 'crdt-operations', answer: 'correct', config: 'list-wide' },

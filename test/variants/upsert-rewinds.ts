@@ -1,6 +1,7 @@
 /**
  * After an error, the writer discards its batches and fetches them again, starting with the one that failed. It commits
- * its offset with every acknowledgement, without a timer.
+ * its offset with every acknowledgement, without a timer. A table that compares no versions can then show an old row again
+ * even without a crash, because a write that failed after its effect may be followed by a shorter batch.
  */
 import { suite, vocabularyOf } from 'faultline'
 import { upsertSink } from 'faultline/models/upsert-sink'
