@@ -70,7 +70,7 @@ export interface Words<V extends VocabularyShape> extends EffectWords<V>, ReuseW
    * @throws ModelError for an unknown entry, and for a patch that replaces nothing
    */
   variant: <R extends Roles<V>, O>(
-    base: Protocol<V, R, O>,
+    base: Protocol<V, R, O, GivenFields<ConfigOf<V>>>,
     name: string,
     patch: VariantPatch<V, R> | ((original: OriginalProtocol<V, R>) => VariantPatch<V, R>),
   ) => Protocol<V, R, O>
@@ -152,7 +152,7 @@ function createWords<V extends VocabularyShape>(additions: Additions): Words<V> 
       const made = declaration.attachTo({
         name: base.name,
         variant: name,
-        definition: definition as unknown as typeof base.definition,
+        definition: definition as never,
       })
       registerVariant(made as unknown as AnyProtocol, base as unknown as AnyProtocol)
       return announce('variant', words.variant, made)

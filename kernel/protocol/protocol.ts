@@ -218,10 +218,10 @@ export interface ProtocolDefinition<
 }
 
 /** A protocol, or a variant of one. */
-export interface Protocol<V extends VocabularyShape, R extends Roles<V>, O> {
+export interface Protocol<V extends VocabularyShape, R extends Roles<V>, O, Described = Fields<ConfigOf<V>>> {
   readonly name: string
   readonly variant: string | null
-  readonly definition: ProtocolDefinition<V, R, O>
+  readonly definition: ProtocolDefinition<V, R, O, Described>
 }
 
 /** Extracts a protocol's vocabulary: `interface Mine extends VocabularyOf<typeof raft> { … }`. */

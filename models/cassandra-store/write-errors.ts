@@ -5,11 +5,11 @@
  */
 import type { NodeId, OpId } from '../../kernel/index.js'
 import { backgroundEffects, storeIfNewer } from './storage.js'
-import { type Cell, type Context, choose, next, type Replica, send, setTimer } from './vocabulary.js'
+import { Cell, type Context, choose, next, type Replica, send, setTimer } from './vocabulary.js'
 
 /** Lets the replica become overloaded while it has errors left. */
-export const overloadTimer = (state: Replica, { config }: Context) =>
-  state.errors < (config.errors ?? 0) ? [setTimer('overload')] : []
+export const overloadTimer = ({ errors = 0 }: Replica, { config }: Context) =>
+  errors < (config.errors ?? 0) ? [setTimer('overload')] : []
 
 /** Chooses how the next write fails. The handler of the write does not choose, because variants read its result. */
 export const overload = (state: Replica) =>
@@ -20,12 +20,9 @@ export const overload = (state: Replica) =>
 
 /** Reports an error to the coordinator, and leaves the write in the commit log if it got that far. */
 export function failWrite(state: Replica, coordinator: NodeId, op: OpId, cell: Cell, context: Context) {
-  const isLogged = state.failsNext === 'after-log' && context.rules.wins(cell, state.unapplied)
-  const failed = state.merge({
-    failsNext: null,
-    errors: state.errors + 1,
-    unapplied: isLogged ? cell : state.unapplied,
-  })
+  const { failsNext, errors = 0, unapplied = null } = state
+  const isLogged = failsNext === 'after-log' && context.rules.wins(cell, unapplied ?? Cell())
+  const failed = state.merge({ failsNext: null, errors: errors + 1, unapplied: isLogged ? cell : unapplied })
   return next(
     failed,
     send(coordinator, { type: 'write-error', op }),
@@ -37,7 +34,7 @@ export function failWrite(state: Replica, coordinator: NodeId, op: OpId, cell: C
 /** Applies a failed write that a restart finds in the commit log. */
 export function replayLog(state: Replica, context: Context): Replica {
   const { unapplied } = state
-  if (unapplied.kind === 'nothing') return state
+  if (!unapplied) return state
   const emptied = state.remove('unapplied')
-  return context.rules.replays(unapplied, context) ? storeIfNewer(emptied, unapplied, context) : emptied
+  return context.rules.replays?.(unapplied, context) ? storeIfNewer(emptied, unapplied, context) : emptied
 }

@@ -12,8 +12,7 @@ const logKeepsTombstone = variant(cassandraStore, 'log-keeps-tombstone', ({ repl
   rules: { replays: () => true },
   replica: {
     timeout: {
-      compaction: (state, context) =>
-        state.unapplied.kind === 'nothing' ? replica.timeout.compaction(state, context) : next(state),
+      compaction: (state, context) => (state.unapplied ? next(state) : replica.timeout.compaction(state, context)),
     },
   },
 }))

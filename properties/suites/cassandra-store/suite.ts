@@ -171,14 +171,12 @@ const errorWitnesses = [
   sometimes<View>(
     'a write fails before the commit log',
     ({ inFlight, stateOf }) =>
-      inFlight.some(
-        ({ from, message }) => message.type === 'write-error' && stateOf(from).unapplied.kind === 'nothing',
-      ),
+      inFlight.some(({ from, message }) => message.type === 'write-error' && !stateOf(from).unapplied),
     { only: mayFail },
   ),
   sometimes<View>(
     'a write fails after the commit log',
-    ({ nodes }) => nodes.replica.some(({ unapplied }) => unapplied.kind !== 'nothing'),
+    ({ nodes }) => nodes.replica.some(({ unapplied }) => Boolean(unapplied)),
     { only: mayFail },
   ),
 ]
