@@ -141,11 +141,15 @@ test('a failure that no longer fails is kept until a check has decided its prope
   expect(entriesOf(cwd)).toEqual([ZERO_FIRST, BACKWARDS])
 })
 
+test('a trace still replays after the model gains a field that no step changes', async () => {
+  const cwd = withFailures()
+  change(cwd, 'Record({ seen: List<number>() })', 'Record({ seen: List<number>(), colour: "red" })')
+  expect((await quickly(['replay', BACKWARDS], { cwd })).code).toBe(1)
+})
+
 test('a failure whose trace has changed is saved again', async () => {
   const cwd = withFailures()
   change(cwd, 'Record({ seen: List<number>() })', 'Record({ seen: List<number>(), colour: "red" })')
-  // A new field leaves the trace valid until a step changes it.
-  expect((await quickly(['replay', BACKWARDS], { cwd })).code).toBe(1)
   change(cwd, "next(state.set('seen'", "next(state.set('colour', 'blue').set('seen'")
   const stale = await quickly(['replay', BACKWARDS], { cwd })
   expect(stale.code).toBe(254)
