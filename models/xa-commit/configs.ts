@@ -75,11 +75,14 @@ export function conflict({
   participants,
   unwilling,
   readOnly,
+  errors,
   failingCalls,
   faults,
 }: Config): string | undefined {
   // The others would scan a blocked branch forever, so no run would end.
   if (coordinators > 1 && permanentCrashes(faults) > 0) return 'expected one coordinator if crashes are permanent'
+  // Errors that no call could report would only seem to be checked.
+  if (errors > 0 && failingCalls.length === 0) return `expected errors: 0 if no call may fail, got ${errors}`
   const unknownCall = failingCalls.find((call) => !CALLS.includes(call))
   if (unknownCall !== undefined) return `expected failingCalls to be among ${CALLS.join(', ')}, got ${unknownCall}`
   const ids = idsOf('participant', participants)

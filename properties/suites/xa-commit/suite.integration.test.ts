@@ -32,6 +32,11 @@ test.each([
   expect(refuted(xaCommit, fields)).toEqual([])
 })
 
+test('refuses a budget of errors that no call can use', () => {
+  expect(() => refuted(xaCommit, { failingCalls: [] })).toThrow('expected errors: 0 if no call may fail')
+  expect(refuted(xaCommit, { failingCalls: [], errors: 0 })).toEqual([])
+})
+
 test('a handler that drops its error does not pass', () => {
   const infallible = variant(xaCommit, 'infallible', ({ participant }) => ({
     participant: {
