@@ -66,7 +66,7 @@ export const LAYERS = {
     following: 'judging a recorded run on another model or configuration',
     exhaustive: 'explicit and symbolic search',
     counterexamples: 'from a violating run to a minimal trace',
-    random: 'batches of random runs, and guided search',
+    random: 'batches of random runs, guided search, and the first search over all configurations',
     scripts: 'the search for a run that follows a script',
     verdicts: 'the ledger that combines all results, inherited expectations, and vacuity',
     analyses: 'what builds on the searches: smaller scopes, remedies, causes, mutation and the explorer',
@@ -79,7 +79,7 @@ export const SUBLAYERS = {
   'explore/judging': ['explanation', 'steps', 'coverage'],
   'explore/liveness': ['graph', 'progress'],
   'explore/exhaustive': ['explicit', 'symbolic', 'model'],
-  'explore/random': ['sample', 'guided'],
+  'explore/random': ['sample', 'guided', 'first'],
   'explore/verdicts': ['unexercised', 'inherited', 'ledger'],
   'explore/analyses': [
     'costs',

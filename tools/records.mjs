@@ -1,5 +1,7 @@
-// Regenerates properties/records.json by running the exhaustive searches that the catalogue declares.
+// Regenerates properties/records.json by running the exhaustive searches that the catalogue declares, and the covering
+// runs of the first search (see covering-runs.ts).
 // Arguments select protocols or planted bugs, and all other records are kept: `npm run records -- wallet raft/leader-votes`.
+// `--covering` makes only the covering runs.
 // `--long` also repeats the searches that are marked `large`, and spends up to a minute on each proof.
 import { readFileSync, writeFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
@@ -7,19 +9,29 @@ import { build } from 'esbuild'
 
 const root = new URL('../', import.meta.url)
 const file = new URL('properties/records.json', root)
-const { catalogue, declaredSearch, isProvedByDeclaredSearch, proveConfiguration, protocolName, recordedCountsOf } =
+const coveringFile = new URL('runner/check/first-search/covering-runs.json', root)
+/** The models with situations so rare that a short search misses them. The other families have shown no need. */
+const COVERED = ['raft']
+const { catalogue, chooseCoveringRuns, declaredSearch, isProvedByDeclaredSearch, proveConfiguration, protocolName, recordedCountsOf } =
   await loadSources()
 
 const targets = catalogue.flatMap((suite) =>
   [null, ...suite.variants].map((bug) => ({ suite, bug, name: protocolName((bug ?? suite).protocol) })),
 )
 const isLong = process.argv.includes('--long')
-const selected = process.argv.slice(2).filter((word) => word !== '--long')
+const selected = process.argv.slice(2).filter((word) => word !== '--long' && word !== '--covering')
 const unknown = selected.filter((word) => !targets.some(({ name }) => name === word))
 if (unknown.length > 0) {
   console.error(`expected protocols or planted bugs of the catalogue, got ${unknown.join(', ')}`)
   process.exit(1)
 }
+
+const covering = JSON.parse(readFileSync(coveringFile, 'utf8'))
+for (const { protocol } of catalogue)
+  if (COVERED.includes(protocol.name) && (selected.length === 0 || selected.includes(protocol.name)))
+    covering[protocol.name] = chooseCoveringRuns(protocol)
+writeFileSync(coveringFile, `${JSON.stringify(covering, null, 2)}\n`)
+if (process.argv.includes('--covering')) process.exit(0)
 
 const previous = JSON.parse(readFileSync(file, 'utf8'))
 const records = {}
@@ -36,6 +48,7 @@ async function loadSources() {
   const contents = `export { declaredSearch, recordedCountsOf } from './explore/exhaustive/declared.js'
     export { proveConfiguration } from './explore/exhaustive/configuration-proof.js'
     export { isProvedByDeclaredSearch } from './properties/catalogue-suite.js'
+    export { chooseCoveringRuns } from './tools/covering-runs.js'
     export { protocolName } from './kernel/index.js'
     export { catalogue } from './properties/catalogue.js'`
   await build({

@@ -1,4 +1,4 @@
-/** Executes a check: saved failures first, then rounds in which every unfinished target gets more work. */
+/** Executes a check: saved failures, then the first search of each suite, then rounds in which every unfinished target gets more work. */
 
 import type { BatchResult } from '../../explore/index.js'
 import { addCode } from '../causes/add-code.js'
@@ -11,6 +11,7 @@ import type { Stop } from '../workers/stop.js'
 import { withBackgroundBudgets } from './background-budgets.js'
 import { BAIL, breaksContract, hasUnexpectedViolation, unstartedOutcome } from './bail.js'
 import type { DetailSelector, ViolationsSoFar } from './early-violations.js'
+import { type FirstOutcome, searchSuites } from './first-search/run.js'
 import type { GuidedListener } from './guided/searches.js'
 import { type CheckPlan, isListedGroup } from './plan.js'
 import { countsTowardsVerdict } from './report-context.js'
@@ -58,6 +59,7 @@ export async function checkTargets(
   const progress = new ProgressCounter(planned.length, onProgress)
   const listed = checkPlan.groups.flatMap((group) => (isListedGroup(group, checkPlan) ? group.targets : []))
   const hasLemmaRound = new Set<Target['suite']>()
+  const firstOutcomes = new Map<Target['suite'], FirstOutcome>()
   const entries: Entry[] = planned.map(({ target, plan }, position): Entry => {
     const advise = async <Found extends ViolationsSoFar>(found: Found, onCode?: (found: Found) => void) => {
       const { hasAdvice, hasCode } = selectDetails(found)
@@ -93,11 +95,15 @@ export async function checkTargets(
     }
     let check: TargetCheck | undefined
     let own: SamplingPlan | undefined
+    let followsFirstSearch: boolean | undefined
     const nextRound = async (share = plan, hasModelFailed = false): Promise<RoundResult> => {
+      const first = target.caughtBy === null ? firstOutcomes.get(target.suite) : undefined
+      // A first search that ended at a finding has done its job only if the finding was confirmed.
+      followsFirstSearch ??= first !== undefined && (first.isSpent || hasModelFailed)
       own ??= await withBackgroundBudgets(pool, target, plan, stop)
       // A target whose budgets were scaled to the cost of its simulation keeps them, even if its share grows.
-      const budgets = check !== undefined && own === plan ? share : own
-      check ??= new TargetCheck({ ...inputs, plan: budgets })
+      const budgets = { ...(check !== undefined && own === plan ? share : own), followsFirstSearch }
+      check ??= new TargetCheck({ ...inputs, plan: budgets, firstFindings: first?.findings.get(target) })
       const result = await check.nextRound(budgets, hasModelFailed)
       const { outcome, isFinished } = result
       if (usesDatabase && (isFinished || endsCheck(result))) await storeUnshrunkRuns(pool, outcome, budgets, stop)
@@ -111,15 +117,27 @@ export async function checkTargets(
   })
   const endsCheck = ({ outcome }: RoundResult): boolean =>
     checkPlan.sampling.bail === true && hasUnexpectedViolation(outcome.properties)
-  for (let open = inOrderOfRounds(entries); open.length > 0; ) {
+  /** Returns whether the check is over. */
+  const giveRound = async (due: readonly Entry[]): Promise<boolean> => {
     redivideBudgets(checkPlan, entries)
     markFailedModels(checkPlan, entries)
-    if (await runRound(open, pool.size, endsCheck, onViolations)) break
-    const failed = open.find(({ result }) => result!.outcome.error)
-    open = open.filter(isUnfinished)
+    if (await runRound(due, pool.size, endsCheck, onViolations)) return true
+    const failed = due.find(({ result }) => result!.outcome.error)
     // The others may take long, and the user may prefer to stop them.
-    if (failed !== undefined && open.length > 0) warn(errorNotice(failed.result!.outcome))
+    if (failed !== undefined && entries.some(isUnfinished)) warn(errorNotice(failed.result!.outcome))
+    return !entries.some(isUnfinished)
   }
+  let isOver = false
+  // The configuration in which a first search found something has its first round at once, which confirms and shows the finding.
+  for await (const first of searchSuites(pool, planned, saved, stop, progress.start)) {
+    firstOutcomes.set(first.suite, first)
+    const leading = entries.filter(({ target }) => target === first.leader)
+    isOver = leading.length > 0 && (await giveRound(leading))
+    if (isOver) break
+  }
+  const ordered = inOrderOfRounds(entries)
+  isOver ||= await giveRound(ordered.filter(({ result }) => result === undefined))
+  while (!isOver) isOver = await giveRound(ordered.filter(isUnfinished))
   const outcomes = entries.map(({ target, result }) =>
     result === undefined
       ? unstartedOutcome(target)
@@ -135,7 +153,7 @@ export async function checkTargets(
   return outcomes.map((outcome, i) => updateAfterCheck(outcome, saved.get(planned[i]!.target) ?? []))
 }
 
-/** A general configuration is the likeliest to show a bug, so it goes first. */
+/** A general configuration is the likeliest to show a bug that the first search does not look for, so it goes first. */
 function inOrderOfRounds(items: readonly Entry[]): Entry[] {
   const isFirst = ({ target }: Entry): boolean => target.caughtBy === null && isGeneral(target)
   return [...items.filter(isFirst), ...items.filter((each) => !isFirst(each))]
@@ -234,6 +252,9 @@ class ProgressCounter {
   ) {
     this.#counts = { done: 0, total, runs: 0, steps: 0 }
   }
+
+  /** Reports that nothing is done yet, so that a display can show the phase before the first run. */
+  readonly start = (): void => this.#update({})
 
   readonly addBatch = ({ runs, steps }: BatchResult): void =>
     this.#update({ runs: this.#counts.runs! + runs, steps: this.#counts.steps! + steps })

@@ -20,7 +20,7 @@ export interface RoundLimits {
 export interface Round extends SamplingPlan {
   readonly isFirst: boolean
   readonly isLast: boolean
-  /** Set for the few runs with which `--bail` begins. */
+  /** Set for the few runs with which `--bail` begins, unless a first search came before. */
   readonly isProbe?: true
 }
 
@@ -30,11 +30,17 @@ export const FIRST_ROUND: RoundLimits = {
   states: PHASE_BUDGETS.search.quick,
   guidedSteps: 4_000,
 }
-/** With `--bail`, every target first gets this fraction of those runs, which find most bugs before any search starts. */
+/** The probe round has this fraction of those runs, which find most bugs before any search starts. */
 const PROBE_DIVISOR = 5
 export const ROUND_GROWTH = 10
 /** A phase whose whole budget is within this factor of a round's limit gets all of it, rather than start again for little more. */
 const ROUNDING_FACTOR = 2
+
+/**
+ * With `--bail`, every target should get a little work before any gets a whole round. Where the first search has not seen to that,
+ * as for a simulation or a planted bug, the check begins with a round of only a few runs.
+ */
+export const hasProbeRound = ({ bail, followsFirstSearch }: SamplingPlan): boolean => bail === true && !followsFirstSearch
 
 const NO_WORK: RoundLimits = { runs: 0, states: 0, guidedSteps: 0 }
 
@@ -72,7 +78,7 @@ export class RoundSchedule {
     const { firstRound } = plan
     if (firstRound === undefined) return { ...plan, isLast: true }
     const whole = { runs: plan.runs, states: plan.searchStates, guidedSteps: plan.guided?.steps ?? 0 }
-    if (plan.bail && this.#earlier === undefined) {
+    if (hasProbeRound(plan) && this.#earlier === undefined) {
       this.#earlier = NO_WORK
       const probe = { ...NO_WORK, runs: Math.min(whole.runs, Math.ceil(firstRound.runs / PROBE_DIVISOR)) }
       return { ...roundOf(plan, probe, NO_WORK, false), livenessStates: { initial: 0, max: 0 }, isProbe: true }

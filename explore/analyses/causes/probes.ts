@@ -23,7 +23,7 @@ export interface ProbeCalls {
 }
 
 /** Instruments a file for the loader. */
-export type Instrumenter = (file: string) => { readonly text: string; readonly probes: ProbeCalls }
+export type Instrumenter = (file: string) => { readonly text: string; readonly probes?: ProbeCalls }
 
 const NONE: readonly unknown[] = []
 

@@ -247,7 +247,8 @@ function restored(saved: SavedState, system: System): SavedState {
   return saved
 }
 
-function sumOfBudgets({ at }: System, state: State): number {
+/** The faults and timeouts that the state still allows, of the kinds whose budget is finite. */
+export function sumOfBudgets({ at }: System, state: State): number {
   let sum = 0
   // In the state vector, the budgets lie between the partition and the clock, or the network if there is no clock.
   for (let slot = at.partition + 1; slot < (at.time < 0 ? at.network : at.time); slot++) sum += state[slot]!

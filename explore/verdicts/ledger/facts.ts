@@ -26,7 +26,7 @@ export interface RunOrigin {
  * - `probe`: the continuation of a random run, which proved that it cannot finish.
  * - `script`: the run of a script, or its continuation.
  */
-export type RunSource = 'comparison' | 'saved' | 'stored' | 'run' | 'probe' | 'search' | 'guided' | 'script' | 'shard'
+export type RunSource = 'comparison' | 'saved' | 'stored' | 'first' | 'run' | 'probe' | 'search' | 'guided' | 'script' | 'shard'
 
 /** Shrinking adds the same fact again, with its trace. */
 interface FoundRun {

@@ -11,6 +11,7 @@ const WITNESS_ORDER: readonly RunSource[] = [
   'comparison',
   'saved',
   'stored',
+  'first',
   'run',
   'probe',
   'search',

@@ -36,8 +36,6 @@ const FURTHER_STRATEGIES: readonly GuidedStrategyName[] = ['conflicts', 'bursts'
 const FURTHER_SHARE = PHASE_BUDGETS.furtherGuided.default / PHASE_BUDGETS.guided.default
 /** A search spends its first steps on learning the model, so a smaller budget is not divided. */
 const DIVIDED_STEPS_MIN = 20_000
-/** The most configurations that can share the default steps, and still each run all strategies. */
-export const SHARING_ALL_STRATEGIES_MAX = PHASE_BUDGETS.guided.default / DIVIDED_STEPS_MIN
 /** Each later turn doubles the steps so far. */
 const FIRST_TURN_STEPS = 10_000
 

@@ -11,6 +11,7 @@
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { modelKind } from '../../../kernel/index.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
+import { isBeyondQuick } from '../early-answer.js'
 import { GuidedProgress } from '../guided/progress.js'
 import type { GuidedOutput } from '../guided/result.js'
 import { GuidedSearches } from '../guided/searches.js'
@@ -68,5 +69,9 @@ function goalsOf(state: CheckState): { open: string[]; until: string[] } {
     .filter(
       ({ name, verdict }) => !isSearched || (caughtBy === null && verdict === 'valid' && !ledger.holdsEverywhere(name)),
     )
+  // The first search has looked for violations of the promises, and with more effect than the few steps of a quick round have.
+  // Those steps are then spent only on a witness that the suite expects and that is still missing.
+  const isCovered = plan.followsFirstSearch && plan.quick !== undefined && !isBeyondQuick(state)
+  if (isCovered && open.every((each) => each.expected === 'holds' && !isReachability(each))) return { open: [], until: [] }
   return { open: open.map(({ name }) => name), until: decisive.map(({ name }) => name) }
 }

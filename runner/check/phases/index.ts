@@ -1,5 +1,5 @@
 /**
- * The phases of a check, in order.
+ * The phases of the check of one target, in order. The first search (`../first-search/`) comes before them all.
  *
  * A phase never sets a verdict. It adds facts to the target's ledger, and may write evidence and notes (see
  * `CheckState`). The ledger gives the same verdicts for any order of the same facts, but the order of the phases still
@@ -13,6 +13,7 @@ import { traceFailedAssertion } from './assertion.js'
 import { besideBoundedSearch } from './bounded.js'
 import { searchLaterHorizons } from './deadlines.js'
 import { addDirectDoubts, finishDirectRuns, startDirectRuns } from './direct.js'
+import { confirmFirstFindings } from './first-findings.js'
 import { guideSafety } from './guided.js'
 import { compareInherited } from './inherited.js'
 import { sampleLiveness } from './lassos.js'
@@ -45,7 +46,7 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
   const shrink = shrinkFindings(isShrunk)
   const show = [shrink, reportViolations]
   return {
-    opening: [startDirectRuns, addSavedFailures, compareInherited, reportViolations, replayWitnesses],
+    opening: [startDirectRuns, addSavedFailures, confirmFirstFindings, ...show, compareInherited, reportViolations, replayWitnesses],
     round: [
       sampleRuns,
       addStoredViolations,

@@ -20,8 +20,7 @@ export const compareInherited: CheckPhase = {
   async run(state) {
     const { inputs, target, wire, plan, ledger, evidence } = state
     const names = evidence.checked.map(({ name }) => name).filter((name) => needsComparison(target, name))
-    // With `--bail`, every configuration begins with a probe round of a few runs. A comparison costs more than that, so
-    // it waits until the other configurations have had theirs.
+    // A comparison costs more than the few runs of a probe round, so it waits until the other configurations have had theirs.
     if (names.length === 0 || (state.round.isProbe && !state.isClosing)) return
     const isFull = state.isClosing && plan.quick === undefined && !breaksContract(state.assessment().properties)
     const effort = COMPARISON_EFFORTS[isFull ? 'full' : 'quick']

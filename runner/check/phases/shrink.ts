@@ -31,6 +31,12 @@ import { urgentViolations } from '../early-violations.js'
 import type { CheckedProperty } from '../result.js'
 import { phaseMemory } from './memory.js'
 
+/**
+ * The state limit of the search for a shorter run, for a finding of the first search. That finding is what the user is waiting for,
+ * and it has already been compared with those of the smaller configurations.
+ */
+const FIRST_PROOF_STATES = Number(process.env.PS ?? 20_000)
+
 /** The shrinking that has started, by property and run. `report.ts` starts some while the runs continue, and none is done twice. */
 const shrinkingOf = phaseMemory(() => new Map<string, Promise<void>>())
 
@@ -109,7 +115,8 @@ async function shrink(
   const isRepeated = verdict.expected === 'holds' && (await isFoundElsewhere?.(property)) === true
   if (isRepeated && showsPropertyOnce) return
   // The search for a shorter run costs far more than shrinking, and one short run is enough to understand a bug.
-  const proofStates = isRepeated ? 0 : plan.proofStates
+  const isUrgent = fact.source === 'first' && !plan.hasGivenStates
+  const proofStates = isRepeated ? 0 : Math.min(plan.proofStates, isUrgent ? FIRST_PROOF_STATES : Infinity)
   const request = { property, seed: origin.guided?.seed ?? plan.seed, run, depth: plan.depth, proofStates, workers }
   const target = isLiveness(verdict) ? { ...wire, properties: [property] } : wire
   let trace: Trace | undefined

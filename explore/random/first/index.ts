@@ -1,0 +1,9 @@
+/** The first search of a check, which looks for a violation in all configurations of a suite together. */
+export type { SearchedConfiguration } from './configuration-search.js'
+export {
+  type ConfirmedViolation,
+  confirmedViolations,
+  type FirstSearchRequest,
+  type FirstSearchResult,
+  firstSearch,
+} from './first-search.js'
