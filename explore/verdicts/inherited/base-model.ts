@@ -1,4 +1,9 @@
-/** Runs the code of a base in the scenarios of a changed model. */
+/**
+ * Runs the code of a base in the scenarios of a changed model, that is, of a variant or an edited copy.
+ *
+ * A comparison of the two is fair only if nothing but their code differs. So the base gets the nodes, workload,
+ * network, clock and fault budgets of the changed model, translated into its own names.
+ */
 import { getOrInsert } from '../../../kernel/base/index.js'
 import { type AnyProtocol, System, type SystemOptions } from '../../../kernel/index.js'
 import { optionsIn } from '../../../kernel/system/workload/index.js'
@@ -38,12 +43,15 @@ export class BaseModel {
   }
 
   optionsFor({ cluster: { budgets, timers } }: System): SystemOptions {
-    // A model without timers has no bound that could apply to those of its base.
+    // If the changed model has no timers, its bound on timeouts means nothing, so the base keeps its own.
     const { timeout: _, ...others } = budgets
     return { faults: timers.names.length === 0 ? others : budgets, checkPurity: false }
   }
 
-  /** The base with one configuration, and with the environment of `changed`, less the added roles and operations. */
+  /**
+   * Returns the base with a single configuration, in which it has the nodes, workload, network and clock of `changed`.
+   * The roles and operations that the change has added are left out, since the base has no code for them.
+   */
   protocolFor(changed: System): AnyProtocol {
     const { protocol, config, nodes, workload } = changed.cluster
     const [base, own] = [this.protocol.definition, protocol.definition]
@@ -70,7 +78,11 @@ export class BaseModel {
     return { ...this.protocol, definition }
   }
 
-  /** The base's configuration of the same name supplies the fields that were removed, or all if it rejects the changed ones. */
+  /**
+   * Completes the changed model's configuration for the base. The base's configuration of the same name, its namesake,
+   * supplies the fields that the change has removed. If the base rejects the changed values, the namesake is used as it
+   * is.
+   */
   #configFor(config: object): object {
     const { protocol, configName } = this.requested.cluster
     const namesake = this.renames.namesakeOf(configName)

@@ -1,4 +1,10 @@
-/** Looks for a violation by the base, under the conditions of a violation by the changed model. */
+/**
+ * Decides whether the base can violate a property under the conditions in which the changed model did: with the same
+ * operations, faults and outcomes of `choose` (see `conditions.ts`).
+ *
+ * The cheap attempts come first: the same steps, then random runs, then an exhaustive search. Any violation by the base
+ * shows that the anomaly is inherited (`applies`). Only a complete search without one shows that it is new (`lapsed`).
+ */
 import seedrandom from 'seedrandom'
 import { getOrInsert } from '../../../kernel/base/index.js'
 import { isLiveness, isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
@@ -46,7 +52,10 @@ const FIRST_RUNS = 200
 const LAST_RUNS = 4_000
 /** A run that must be continued to be judged costs about as much as this many others. */
 export const CONTINUED_RUN_COST = 4
-/** The base may need more steps than an optimisation: a run has twice those of the violation, and this many more. */
+/**
+ * The change may be an optimisation, so the base may need more steps to reach the same violation. Its random runs get
+ * twice the steps of the violation, and this many more.
+ */
 const EXTRA_STEPS = 40
 
 const INHERITED = { status: 'applies' } as const
@@ -55,7 +64,9 @@ export class BaseSearch {
   readonly #finders = new WeakMap<Judge, ViolationFinder>()
   readonly #answers = new WeakMap<System, Map<string, BaseAnswer>>()
 
-  /** `property` is the base's own, which knows its states. */
+  /**
+   * `property` is the base's version of the property, since the changed model's may read fields that the base lacks.
+   */
   constructor(
     private readonly base: BaseModel,
     private readonly property: AnyProperty,
@@ -81,6 +92,7 @@ export class BaseSearch {
         settle(run, () => judge.isQuiescent(run.last, property))
       return this.#witnessIn(run, judge, violation, conditions) !== undefined
     })
+    // A result that depended on a fallback must be confirmed with the other fallback, which `decide` does.
     return isShared === true && !conditions.hasFallenBack
   }
 
@@ -93,6 +105,8 @@ export class BaseSearch {
         if (this.sharesSteps(violation)) return INHERITED
         const first = this.#decideUnder(violation, conditions)
         if (first.status !== 'applies' || !conditions.hasFallenBack) return first
+        // The base met a choice that the changed model never made, and took its first outcome. The violation is
+        // inherited only if the base also has it with the last outcome.
         return this.#decideUnder(violation, this.#conditionsOf(violation, 'last'))
       })
       return answer instanceof ModelError
@@ -123,6 +137,10 @@ export class BaseSearch {
     return found && conditions.allowsRun(found.run) && accountsFor(found, violation) ? found : undefined
   }
 
+  /**
+   * Whether a random run of the base violates the property. Every second run keeps the violation's order of
+   * invocations.
+   */
   #sample(violation: ViolatingRun, conditions: RunConditions, runs: number): boolean {
     const judge = this.base.judgeFor(violation.stem.system)
     const next = seedrandom.alea(`base ${runs}`)
@@ -165,7 +183,11 @@ export class BaseSearch {
     }
   }
 
-  /** Fewer outcomes can stall a correct base, as when every retry must fail. So the unrestricted base judges the run. */
+  /**
+   * Whether a counterexample of the search is one of the real base. The search ran on a base with fewer outcomes of
+   * `choose`, and that alone can keep a correct design from finishing, as when every retry must fail. So the run is
+   * replayed and judged on the base with all its outcomes.
+   */
   #confirms({ steps, lasso }: Trace, violation: ViolatingRun, conditions: RunConditions): boolean {
     const { property } = this
     const { system } = this.base.judgeFor(violation.stem.system)
@@ -184,6 +206,7 @@ export class BaseSearch {
   }
 }
 
+/** An invocation of the violating run, and the number of events that the history had when it was made. */
 interface PacedInvocation {
   readonly event: number
   readonly historyLength: number
@@ -198,8 +221,9 @@ const invocationsOf = (run: Run): PacedInvocation[] =>
   )
 
 /**
- * A random run. Its first invocations are those of `pace`, each after as many responses. An anomaly of a history often
- * depends on that order, which a free run seldom hits.
+ * Makes a random run that obeys the conditions. Its first invocations are those of `pace`, in that order, and each
+ * waits until the history is as long as it was in the violating run. An anomaly of a history often depends on which
+ * operations overlap, and an unconstrained run seldom hits the same overlap.
  */
 function walkUnder(
   conditions: RunConditions,

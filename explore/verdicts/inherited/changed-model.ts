@@ -1,4 +1,10 @@
-/** Finds, shrinks and records the violations of a changed model. Its properties share the systems of the smaller workloads. */
+/**
+ * The changed model's side of a comparison with its base: finds the violation in a run, shrinks it, and records it as a
+ * trace.
+ *
+ * Shrinking removes operations, and each smaller workload needs a system and a judge of its own. One instance serves
+ * all properties of a comparison, so that those are built only once.
+ */
 import { getOrInsert } from '../../../kernel/base/index.js'
 import { isLiveness } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, type Run, replayEnabled, System } from '../../../kernel/index.js'
@@ -36,7 +42,10 @@ export class ChangedModel {
     return getOrInsert(this.#judges, system, () => new Judge(system))
   }
 
-  /** The violation has a listed workload, so that the base is given the same operations and no others. */
+  /**
+   * Returns the violation that the run contains or leads to, if any. If the workload is open, the violation is moved to
+   * a listed workload, so that the base is given the same operations and no others.
+   */
   violationIn(run: Run, property: AnyProperty): ViolatingRun | undefined {
     const finders = getOrInsert(this.#finders, run.system, () => new Map<AnyProperty, ViolationFinder>())
     const violation = getOrInsert(finders, property, () => violationFinder(this.#judgeOf(run), property))(run)
@@ -54,12 +63,14 @@ export class ChangedModel {
     const { system } = this.requested
     const { run } = traceKind(trace).replayEnabled(trace, systemOf(trace, system.cluster.protocol))
     if (trace.lasso === undefined && trace.verdict === undefined) return { type: 'finite', run, stem: run, property }
-    // An endless run is recorded without a bound on timeouts, under which no search of the base would finish.
+    // An endless run is recorded without a bound on timeouts. The base is searched in the system of the stem, and that
+    // search would not finish without a bound, so the stem gets the requested one back.
     const stem = traceKind(trace).replayEnabled(trace, this.#bounded(run.system)).run
     if (trace.lasso === undefined || !isLiveness(property)) return { type: 'stall', run, stem, property }
     return { type: 'lasso', run, stem, cycleStart: trace.lasso.start, property }
   }
 
+  /** Returns the same system with the bound on timeouts that the check was asked to use. */
   #bounded(system: System): System {
     const { protocol, config, budgets, workload } = system.cluster
     const { timeout } = this.requested.system.cluster.budgets
@@ -72,12 +83,16 @@ export class ChangedModel {
   }
 
   /**
-   * Removes the faults and operations that a violation does not need, since the base could use them for an anomaly of its
-   * own. Plain shrinking often ends at the known anomaly, so steps are first removed only while `isSuspect` stays true.
+   * Removes the faults and operations that a violation does not need. Otherwise the base could use them for an anomaly
+   * of its own, which would wrongly excuse this one.
+   *
+   * Ordinary shrinking often turns a new anomaly into the known one. So a step is removed only if `isSuspect` still
+   * holds afterwards, that is, if the base still does not violate the property by the same steps.
    */
   shrink(found: ViolatingRun, property: AnyProperty, isSuspect: (violation: ViolatingRun) => boolean): ViolatingRun {
     const conditions = conditionsOfViolation(found)
-    // The continuation of a shorter stem makes choices of its own, which may lead to another cause.
+    // A lasso or a stall is found by continuing its stem. The continuation of a shorter stem makes choices of its own,
+    // and may fail to finish for another reason. So it must keep the same outcomes, and add no fault.
     const hasSameCause = (other: ViolatingRun): boolean =>
       conditions.allowsRun(other.run) && conditionsOfViolation(other).outcomes.size === conditions.outcomes.size
     const failsAt = (run: Run): number | undefined => {
@@ -92,7 +107,11 @@ export class ChangedModel {
     return shrunk !== undefined && this.isConfirmed(shrunk) ? shrunk : found
   }
 
-  /** Operations are only removed, and the nodes stay: a difference in any other scenario is not one of this configuration. */
+  /**
+   * Removes the operations that the violation does not need. Unlike ordinary shrinking, it neither alters operations
+   * nor removes nodes: a difference from the base in such a scenario would say nothing about the requested
+   * configuration.
+   */
   #withFewerOperations(found: Run, property: AnyProperty): Run {
     const { protocol, budgets, configName } = found.system.cluster
     const failsAt = (run: Run): number | undefined => this.#judgeOf(run).failsAt(run, property)

@@ -1,10 +1,16 @@
 /**
- * The rule for inherited anomalies. A violation is inherited if the base can violate the property, by its own steps, with
- * the same operations, faults and outcomes of `choose`. It is new if a complete search shows that the base cannot, and
- * otherwise unknown.
+ * Decides whether the violations of a changed model are anomalies that its base has too. A variant inherits the
+ * expected violations of its base, and without this comparison they would also excuse any new bug that violates the
+ * same property.
  *
- * A search reports one violation of a property, and that is often the known one. So those of random runs are compared too.
- * The base shares most of them step by step. The others are *suspects*, which are shrunk before the base is searched.
+ * A violation is inherited if the base can violate the property, by any steps of its own, with the same operations,
+ * faults and outcomes of `choose`. It is new if a complete search shows that the base cannot. Otherwise the answer is
+ * `unknown`.
+ *
+ * A check keeps one violation of each property, and that is often the known anomaly. So the violations in a number of
+ * random runs are compared too. The base shares most of them step by step. The others are *suspects*. A limited number
+ * of those are shrunk, and the base is searched for each. `applies` therefore covers the violations that were compared,
+ * and is no proof that the change adds none.
  */
 import { getOrInsert, listText, shownNames } from '../../../kernel/base/index.js'
 import { isLiveness } from '../../../kernel/base/property-kinds/index.js'
@@ -31,6 +37,7 @@ export interface ComparedProperty {
 
 export interface BaseComparison {
   readonly property: string
+  /** `applies`: the base has every violation that was compared. `lapsed`: one of them is a new anomaly. */
   readonly status: 'applies' | 'lapsed' | 'unknown'
   /** Why the status is `unknown`. */
   readonly reason?: string
@@ -58,7 +65,9 @@ interface Candidate {
   readonly trace?: Trace
 }
 
-/** A setting that only a rare handler reads must not look ignored, so it is looked for in at least this many runs. */
+/**
+ * A setting counts as ignored only if this many runs never read it, since it may be read by a handler that seldom runs.
+ */
 const SETTING_RUNS = 500
 
 export function compareWithBase(
@@ -120,7 +129,8 @@ class Comparer {
       result.compared++
       if (answer.status === 'unknown') reason ??= answer.reason
       if (answer.status !== 'lapsed') continue
-      // The base may only lack the violation because its property is an unrelated one.
+      // It is not certain that the two properties correspond. The base may lack the violation merely because its
+      // property is an unrelated one, so the violation is not called new.
       if (base.candidates !== undefined) return { ...result, ...unpaired(base.candidates) }
       const isRecorded = trace !== undefined && shrunk.run.length === violation.run.length
       const shown = isRecorded ? trace : this.#changed.traceOf(shrunk, origin, options.modelFile)
@@ -163,7 +173,10 @@ class Comparer {
     return this.#runs.slice(0, count)
   }
 
-  /** Withdraws each excuse that rests on a setting which the base's handlers read, and the changed model ignores. */
+  /**
+   * Changes `applies` to `unknown` where the expectation rests on a setting that the base's handlers read, and the
+   * changed model ignores. `settings.ts` explains why such an expectation excuses nothing.
+   */
   withIgnoredSettings(properties: readonly ComparedProperty[], results: BaseComparison[]): BaseComparison[] {
     if (this.#isRealCode) return results
     const { system } = this.sampler
@@ -192,6 +205,9 @@ class Comparer {
   }
 }
 
+/**
+ * The result for a property of an edited copy that may or may not be one of these shipped properties under a new name.
+ */
 function unpaired(candidates: readonly AnyProperty[]): Pick<BaseComparison, 'status' | 'reason'> {
   const names = listText(
     candidates.map(({ name }) => `'${name}'`),
@@ -202,8 +218,9 @@ function unpaired(candidates: readonly AnyProperty[]): Pick<BaseComparison, 'sta
 }
 
 /**
- * Prefers suspects with few faults, which leave the base the fewest ways to fail, and those whose faults and outcomes
- * no earlier suspect had.
+ * Puts the suspects that are most likely to be new anomalies first, because only a few are examined. A suspect with few
+ * faults leaves the base few ways to fail. One with the same faults and outcomes as an earlier suspect will probably
+ * get the same answer, so each repetition moves it back.
  */
 function inOrderOfSuspicion(suspects: readonly Candidate[]): Candidate[] {
   const turns = new Map<string, number>()

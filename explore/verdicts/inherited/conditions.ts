@@ -1,4 +1,10 @@
-/** What the environment contributed to a run: its faults, and its outcomes of `choose`. The base is held to the same. */
+/**
+ * The conditions of a run: what the environment contributed to it, namely its faults and its outcomes of `choose`.
+ *
+ * A base that excuses a violation must have it under the same conditions. Otherwise a base that loses data after two
+ * crashes would excuse a variant that loses it without any. The class here records the conditions of the changed
+ * model's run, and tells the runs and searches of the base which events and outcomes they may take.
+ */
 import {
   type AnyProtocol,
   BUDGETS,
@@ -33,8 +39,9 @@ const roleOfReaction = ({ cluster, locals, reactions }: System, id: number): str
   cluster.nodes[locals.nodeOf(reactions.reaction(id).before)]!.role
 
 /**
- * What the base takes at a choice that the run never made. It must violate the property with each of these, so that an
- * outside failure that did not happen excuses nothing.
+ * The outcome that the base takes at a choice which the changed model's run never made. One outcome of such a choice
+ * may stand for an outside failure, and nothing says which. So the base must violate the property both with the first
+ * outcome and with the last: a failure that did not happen in the run must not excuse it.
  */
 export type Fallback = 'first' | 'last'
 
@@ -48,7 +55,9 @@ export interface RunConditionOptions {
 }
 
 export class RunConditions {
-  /** The victim of each fault, by the fault's kind. */
+  /**
+   * By kind, what each fault hit: a type of message or a role. `undefined` allows a fault of that kind to hit anything.
+   */
   readonly #faults = new Map<number, (string | undefined)[]>()
   /** The kinds of fault that recur forever. */
   readonly #recurring = new Set<number>()
@@ -67,7 +76,8 @@ export class RunConditions {
     for (const [i, { event }] of choices.entries()) {
       const [kind, reaction] = [kindOf(event), reactions[i]!]
       if (KINDS[kind]!.isFault) {
-        // Such a message may carry what another one of the base does, so it is like an added message.
+        // A message with added fields may carry what the base sends in a message of another type. So it is treated like
+        // an added message, and the fault may hit any message of the base.
         const isWidened = KINDS[kind]!.of === 'message' && hasAddedFields?.(system.messages.bodyOf(operandOf(event)))
         this.#faults.set(kind, [
           ...(this.#faults.get(kind) ?? []),
@@ -87,13 +97,16 @@ export class RunConditions {
     return [...this.#faults.values()].flat().length
   }
 
-  /** Equal for equal conditions. */
+  /** A text that is the same for equal conditions, by which answers are cached and suspects are grouped. */
   get key(): string {
     const faults = [...this.#faults].map(([kind, victims]) => `${kind} ${this.#limitOf(kind)} ${victims.toSorted()}`)
     return JSON.stringify([faults.sort(), [...this.outcomes].sort(), [...this.#choosingRoles].sort()])
   }
 
-  /** The budgets of faults only. Fewer timeouts or recoveries could violate a `finally` by themselves. */
+  /**
+   * The fault budgets that allow as many faults as the run had. Bounds on timeouts and budgets of recoveries are not
+   * included, because lowering them could by itself violate a `finally`.
+   */
   get budgets(): Record<string, number> {
     return Object.fromEntries(
       BUDGETS.flatMap((name) => {
@@ -107,7 +120,10 @@ export class RunConditions {
     return this.#recurring.has(kind) ? Infinity : (this.#faults.get(kind)?.length ?? 0)
   }
 
-  /** A fault of a message or role that the system lacks has no exact counterpart, so it may hit any. */
+  /**
+   * Whether the event is no fault, or a fault that the run had too, on the same type of message or the same role. If
+   * the run's fault hit a message or role that `system` lacks, it has no exact counterpart, and so may hit any.
+   */
   allowsEvent(system: System, event: number): boolean {
     if (!KINDS[kindOf(event)]!.isFault) return true
     const own = victimOf(system, event)
@@ -124,11 +140,13 @@ export class RunConditions {
     return choices.filter((each, i) => i < length && kindOf(each.event) === kind).length < this.#limitOf(kind)
   }
 
+  /** Returns the indices of the outcomes that a role may take at a choice with these labels. */
   #allowedAmong(role: string, labels: readonly (string | null)[]): number[] {
     const all = [...labels.keys()]
     const same = all.filter((i) => this.outcomes.has(labels[i]!))
     if (same.length > 0) return same
-    // A role that chose otherwise may only have renamed its outcomes.
+    // The role did make a choice in the run, under other labels. The change may only have renamed them, so all are
+    // allowed.
     if (this.#choosingRoles.has(role)) return all
     this.hasFallenBack = true
     return [this.#fallback === 'first' ? 0 : labels.length - 1]

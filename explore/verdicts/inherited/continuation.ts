@@ -1,10 +1,19 @@
-/** Decides a `finally` property for a run that ends before it is quiescent. */
+/**
+ * Decides a `finally` property for a run that ends before it is quiescent.
+ *
+ * That happens when a counterexample is replayed on another version of the model, which may still have work to do after
+ * the last step. A `finally` is judged only in quiescent states, so without continuing the run, any such version would
+ * seem to have fixed the bug.
+ */
 import { catchModelError, EVENT, kindOf, ModelError, type State, systemKind } from '../../../kernel/index.js'
 import { KINDS } from '../../../kernel/system/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { Judge } from '../../judging/judge.js'
 
-/** The work that a counterexample leaves is a few messages, so a larger search would rarely end either. */
+/**
+ * A counterexample usually leaves only a few messages to deliver. A search that exceeds this limit would rarely end
+ * with a higher one.
+ */
 const STATES_MAX = 5_000
 
 export type ContinuedOutcome =
@@ -15,8 +24,9 @@ export type ContinuedOutcome =
   | { readonly type: 'unknown' }
 
 /**
- * Searches the continuations of `start` that have no new fault or operation, each up to its first quiescent state. One
- * violating continuation would be weak evidence, since the violation may come from the order of its own steps.
+ * Searches the continuations of `start` that have no new fault or operation, each up to its first quiescent state. The
+ * answer is `violated` only if all of them violate the property. A single one might do so because of the order of its
+ * own steps, and not because of the replayed run.
  */
 export function judgeContinuations(judge: Judge, start: State, property: AnyProperty): ContinuedOutcome {
   const outcome = catchModelError(() => searchContinuations(judge, start, property))
@@ -38,9 +48,10 @@ function searchContinuations(judge: Judge, start: State, property: AnyProperty):
       continue
     }
     const events = continuingEvents(judge, state)
-    // A spent budget hides a timeout or a recovery, which might satisfy the property.
+    // The state is not quiescent, and yet nothing can happen: a spent budget hides a timeout or a recovery, after which
+    // the property might hold.
     isInDoubt ||= events.length === 0
-    // Deliveries are listed first, and lead to quiescence soonest.
+    // Deliveries are listed first, and lead to quiescence soonest. Reversing the list puts them on top of the stack.
     for (const event of events.reverse())
       for (let alternative = 0; alternative < system.alternativeCount(state, event); alternative++) {
         const next = system.successor(state, event, alternative)
@@ -57,7 +68,7 @@ function searchContinuations(judge: Judge, start: State, property: AnyProperty):
 function continuingEvents({ system }: Judge, state: State): number[] {
   const [steps, faults]: [number[], number[]] = [[], []]
   system.enabled(state, steps, faults)
-  // Among the faults, a delivery is the loss of a message in a crash.
+  // The list of faults also has the recoveries, and the deliveries that stand for the loss of a message in a crash.
   const recoveries = faults.filter((event) => !KINDS[kindOf(event)]!.isFault && kindOf(event) !== EVENT.deliver)
   return [...steps, ...recoveries].filter((event) => kindOf(event) !== EVENT.invoke)
 }

@@ -1,4 +1,8 @@
-/** Confirms that a base lacks a guarantee. Its suite may expect the violation only with other faults, bounds or clients. */
+/**
+ * Confirms that a base really lacks a guarantee, before a report says that the changed model has gained it. That the
+ * base's suite expects a violation is not enough: it may occur only with other faults, bounds or clients than those of
+ * this check. So the base is run and searched in the changed model's own scenario.
+ */
 import { isLiveness } from '../../../kernel/base/property-kinds/index.js'
 import { modelKind, type System } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
@@ -23,7 +27,7 @@ export function isViolatedByBase(
   const findViolation = violationFinder(sampler.judge, property)
   for (let index = 0; index < RUNS.count && !shouldStop(); index++) {
     const found = findViolation(sampler.runAt(RUNS.seed, index, RUNS.depth))
-    // A stall is only a suspicion.
+    // A stall does not prove a violation, so it cannot support the claim of a gain.
     if (found !== undefined && found.type !== 'stall') return true
   }
   const search = searchOf(protocol, [property], {

@@ -1,4 +1,7 @@
-/** Decides whether a changed model's violation of a property is an anomaly that its base has too. */
+/**
+ * Compares a changed model, that is, a variant or an edited copy, with its base. The main question is whether a
+ * violation by the changed model is an anomaly that the base has too; `compare.ts` states that rule.
+ */
 
 export type { InheritedExpectation } from '../../judging/results.js'
 export { acceptsConfig } from './accepts-config.js'

@@ -1,4 +1,8 @@
-/** Learns which fields the messages of a base have from its random runs, since neither a base nor a copy declares them. */
+/**
+ * Tells whether a message of a changed model has fields that the base's messages of that type lack. `conditions.ts`
+ * needs to know, because a fault on such a message has no exact counterpart in the base. The fields of messages are not
+ * declared at run time, so those of the base are learnt from its random runs.
+ */
 import { getOrInsert } from '../../../kernel/base/index.js'
 import { catchModelError, type System } from '../../../kernel/index.js'
 import { seededSource } from '../../walks/seeded-source.js'
@@ -15,11 +19,14 @@ export class MessageFields {
 
   constructor(private readonly createSystem: () => System) {}
 
-  /** Whether the base sends this type of message, and no run gave it one of these fields. Runs are made only as needed. */
+  /**
+   * Whether the base sends this type of message, and `message` has a field that it had in none of the base's runs. Runs
+   * are made only until all the fields have been seen.
+   */
   areExceededBy(message: object): boolean {
     const { type } = message as { readonly type: string }
     const isCovered = (): boolean => Object.keys(message).every((field) => this.#byType.get(type)?.has(field))
-    // The search of the base reports its errors.
+    // An error of the base is ignored here. If it matters, the search of the base meets it too, and reports it.
     while (!isCovered() && this.#runs < RUNS.count) catchModelError(() => this.#learnFromRun(this.#runs++))
     return this.#byType.has(type) && !isCovered()
   }

@@ -1,6 +1,9 @@
 /**
- * Finds the operations of a base that a changed model has renamed or reshaped. The evidence is their place: the same configuration,
- * client and position. Without its own operation the base would do nothing, and so could never share a violation.
+ * Pairs the operations of a changed model with those of its base, where the change has renamed or reshaped them.
+ *
+ * A comparison runs the base on the changed model's workload. If a renamed operation were left out as if it were new,
+ * the base would do nothing, and every violation would look like a new anomaly. Two operations are paired if they stand
+ * at the same position of the same client, in corresponding configurations.
  */
 import { getOrInsert, isRecord, listText } from '../../../kernel/base/index.js'
 import { type AnyProtocol, canonicalText, catchModelError, ModelError, toJson } from '../../../kernel/index.js'
@@ -49,7 +52,7 @@ export class OperationPairs {
   readonly #missing: readonly string[]
   /** The shapes of the operations in the base's named configurations. */
   readonly #baseShapes: ReadonlySet<string>
-  /** By the name of an operation that the base lacks: the missing operations in whose places it stands. */
+  /** For each operation that the base lacks, the missing operations of the base at whose positions it stands. */
   readonly #replaced = new Map<string, Set<string>>()
 
   constructor(
@@ -66,6 +69,7 @@ export class OperationPairs {
         getOrInsert(this.#replaced, f, () => new Set<string>()).add(original.f)
   }
 
+  /** An operation counts as renamed only if it has replaced exactly one. Any other keeps its name. */
   nameInBase(f: string): string {
     const [former, ...others] = this.#replaced.get(f) ?? []
     return former !== undefined && others.length === 0 ? former : f
@@ -94,6 +98,10 @@ export class OperationPairs {
     }
   }
 
+  /**
+   * An operation without a counterpart is taken to be new. If the base also has an operation that is unaccounted for,
+   * it may be a rename instead. This throws then, so that the comparison is `unknown` and blames nothing.
+   */
   #expectAdded({ f }: DeclaredOperation, scenario: Scenario): void {
     const used = this.#baseWorkloadsIn(scenario)[0]?.flatMap((client) => client.flat().map((each) => each.f))
     const lost = namesOnlyIn(this.#missing, [...this.names.values()]).filter((name) => used?.includes(name) ?? true)
@@ -104,7 +112,11 @@ export class OperationPairs {
       )
   }
 
-  /** A configuration that lists operations has the new names, so the base's namesake must supply the old ones. */
+  /**
+   * The workloads that the base may have in this scenario, the closest first. A configuration that itself lists
+   * operations has their new names, which the base cannot handle. Only the workload of the base's own configuration is
+   * left then.
+   */
   #baseWorkloadsIn({ config, namesake }: Scenario): Workload[] {
     const configs = acceptsConfig(this.base, config) ? [{ ...namesake, ...config }, namesake] : [namesake]
     return configs
@@ -113,7 +125,10 @@ export class OperationPairs {
       .filter((workload) => workload.flat(2).every(({ f }) => this.#baseNames.includes(f)))
   }
 
-  /** Places say nothing once an operation has been added or removed, nor within an entry once an option has. */
+  /**
+   * Pairs the operations by position. Adding or removing one shifts the positions, so nothing is paired unless each
+   * client has equally many entries in both workloads, and no entry is paired whose number of options differs.
+   */
   #pairsIn(scenario: Scenario): (readonly [own: DeclaredOperation, original: DeclaredOperation])[] {
     const sizesOf = (workload: Workload): string => workload.map(({ length }) => length).join()
     const own = workloadIn(this.own, scenario.config) ?? []

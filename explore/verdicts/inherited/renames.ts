@@ -1,4 +1,10 @@
-/** Expresses the configurations, operations and steps of a changed model in the names of its base. */
+/**
+ * Translates the configurations, operations and steps of a changed model into the names of its base.
+ *
+ * An edited copy may rename roles, messages, timers, operations and configurations, and does not declare that it did.
+ * The base must still be run in the same scenario and follow the same steps, so the pairs of names are inferred from
+ * the two definitions.
+ */
 import { getOrInsert, hasPlainPrototype } from '../../../kernel/base/index.js'
 import type { AnyProtocol, ScheduledEvent } from '../../../kernel/index.js'
 import { handledBy, pairRenamed, renamedRoles } from '../../../kernel/protocol/changes/index.js'
@@ -41,7 +47,7 @@ export class Renames {
     this.#operations = new OperationPairs(own, base, scenarios)
   }
 
-  /** A message or a timer may have replaced one that the same roles handled. */
+  /** Pairs each new name of a message or timer with a name that has disappeared, if the same roles handle both. */
   #pairHandlers(table: 'receive' | 'timeout'): Map<string, string> {
     const [own, base] = [this.own, this.base].map(({ definition: { roles } }) => {
       const handlingRoles = new Map<string, string[]>()
@@ -134,7 +140,10 @@ export class Renames {
     )
   }
 
-  /** A node has the name of its role, and a number unless it is the only one. */
+  /**
+   * Translates the name of a role, a node or a message. A node is named after its role, with a number if the role has
+   * several.
+   */
   #wordInBase(word: string): string {
     const role = [...this.#roles.keys()].find((each) => word.startsWith(each) && /^\d*$/.test(word.slice(each.length)))
     const former = role === undefined ? this.messageInBase(word) : this.roleInBase(role) + word.slice(role.length)

@@ -1,4 +1,8 @@
-/** Finds the rules of a variant on which one of its counterexamples depends. */
+/**
+ * Finds the replaced rules that a counterexample of a variant uses, so that the report of a new anomaly can name the
+ * likely cause. It replays the trace with a getter in place of each such rule, which records that a handler has read
+ * it.
+ */
 import { type AnyProtocol, catchModelError, replayExactly, System } from '../../../kernel/index.js'
 import { replacedRules } from '../../../properties/kinds/origin/index.js'
 import { systemOptionsOf, type Trace } from '../../../traces/index.js'

@@ -1,6 +1,9 @@
 /**
- * Finds the settings on which an expectation rests, and which the changed model ignores. If a variant computes its own
- * quorums, "R + W ≤ N" describes only the base, and the base's violation says nothing about the variant's.
+ * Finds the settings (fields of the configuration) on which an inherited expectation rests, and which the changed model
+ * ignores. Such an expectation cannot excuse a violation.
+ *
+ * For example, the base may be expected to return stale reads because R + W ≤ N. If a variant computes its own quorums
+ * and never reads R or W, that reason describes only the base, and the variant's stale read may be a bug of its own.
  */
 import { getOrInsert } from '../../../kernel/base/index.js'
 import {
@@ -44,8 +47,9 @@ export function recordingSettings(protocol: AnyProtocol, read: Set<string>): Any
 }
 
 /**
- * The fields that the expectation reads. One that lists configurations by name rests on the fields that tell this one from
- * the most similar configuration in which the property holds.
+ * Returns the fields on which the property's expectation rests. If the expectation is a function, those are the fields
+ * that it reads. If it lists configurations by name, they are the fields in which this configuration differs from the
+ * most similar one where the property holds.
  */
 export function settingsBehind(property: AnyProperty, { cluster }: System): string[] {
   const { protocol, config, configName } = cluster
@@ -60,7 +64,7 @@ export function settingsBehind(property: AnyProperty, { cluster }: System): stri
   return differences.sort((a, b) => a.length - b.length)[0] ?? []
 }
 
-/** Returns those of `settings` that shape neither the cluster nor any of these runs of the system. */
+/** Returns those of `settings` that neither the setup of the cluster nor any handler in these runs reads. */
 export function ignoredAmong(settings: readonly string[], { cluster }: System, runs: Iterable<Run>): string[] {
   const { protocol, config, configName, budgets, workload } = cluster
   const { definition } = protocol

@@ -1,6 +1,9 @@
 /**
- * An edited copy may stop catching a planted bug because the edit has made the bug harmless, or because its property has become
- * too weak. Only in the second case does that property also miss the bug in the original model.
+ * Tests whether a property of an edited copy has become too weak to catch a planted bug.
+ *
+ * A copy may stop catching a planted bug for two reasons: the edit has made the bug harmless, or it has weakened the
+ * property. To tell them apart, the copy's property is checked on the bug in the original model, where the bug is known
+ * to do harm. Only a weakened property misses it there too.
  */
 import { isScript } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError } from '../../../kernel/index.js'

@@ -1,4 +1,7 @@
-/** One form for the three ways in which a run can count against a property: a finite violation, a lasso and a stall. */
+/**
+ * Finds a run's violation of a property, and gives it one form, whether it is a finite violation, a lasso or a stall.
+ * The comparison with the base uses this for both models, and so can treat safety and liveness alike.
+ */
 import { isLiveness, requiresProgress } from '../../../kernel/base/property-kinds/index.js'
 import type { Run } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
@@ -20,6 +23,7 @@ export interface ViolatingRun {
   readonly run: Run
   /** The run from which the violation was found. A lasso may continue it, in a system without a bound on timeouts. */
   readonly stem: Run
+  /** For a lasso, the number of steps before its cycle. */
   readonly cycleStart?: number
   /** For a property with `forEach`, the violated instance. */
   readonly property: AnyProperty
@@ -35,7 +39,10 @@ export type ViolationFinder = (run: Run) => ViolatingRun | undefined
 /** The steps of the one walk that tries to avoid the goal after a run. */
 const WALK_STEPS = 100
 
-/** For runs of the judge's system. Stalls are found by a quick probe, which may mistake slow progress for none. */
+/**
+ * Returns a function that finds the violation in a run of the judge's system, or in a continuation of that run. It
+ * finds stalls with a quick probe, which may mistake slow progress for none, so check those with `isConfirmed`.
+ */
 export function violationFinder(judge: Judge, property: AnyProperty): ViolationFinder {
   const stallFinder = (instance: AnyProperty): ViolationFinder => {
     if (!requiresProgress(instance)) return () => undefined
@@ -72,6 +79,9 @@ export function violationFinder(judge: Judge, property: AnyProperty): ViolationF
 export const isConfirmed = ({ type, run, property }: ViolatingRun, judge: Judge): boolean =>
   type !== 'stall' || nonTerminationTest(property, judge, 'full')(run)
 
-/** A stall of the base that is not proved can only account for another stall. */
+/**
+ * Whether the base's finding is enough to excuse the changed model's. A stall that is not proved may be no violation at
+ * all, so it excuses only another stall.
+ */
 export const accountsFor = (ofBase: ViolatingRun, { type }: ViolatingRun): boolean =>
   ofBase.type !== 'stall' || type === 'stall' || isProvedStall(continueStall(ofBase.run, ofBase.property))

@@ -1,4 +1,8 @@
-/** Runs a list of phases over a ledger. Every command that combines searches to decide a property does so through this driver. */
+/**
+ * Runs a list of phases over a ledger, in order. The commands that keep a ledger use this driver, so they share two
+ * rules: an error does not discard what earlier phases have found, and after an error or an answer only the mandatory
+ * phases run.
+ */
 import { errorFact } from './facts.js'
 import type { Ledger } from './ledger.js'
 
@@ -12,7 +16,7 @@ export interface PhaseContext {
 /** A phase never sets a verdict: it adds the facts from which the ledger derives one. It may also read and write the rest of its context. */
 export interface LedgerPhase<Context, Result = void> {
   readonly run: (context: Context) => Result
-  /** It also runs after an error, or once the answer is known, as phases do that shrink or report what was found. */
+  /** Set if the phase runs even after an error or an answer, as one that shrinks or reports a finding must. */
   readonly isMandatory?: boolean
 }
 
@@ -20,8 +24,10 @@ export const isSearchOver = ({ ledger, isAnswered }: PhaseContext): boolean =>
   isAnswered === true || ledger.error !== undefined
 
 /**
- * What a phase throws becomes a fact, so earlier findings survive it. Phases inside a worker are synchronous, because they run
- * under a watchdog; the result is a promise only if a phase returns one.
+ * Runs the phases in order, and adds whatever one of them throws to the ledger as an `error` fact.
+ *
+ * The function stays synchronous unless a phase returns a promise. Phases inside a worker rely on that, because they
+ * run under a watchdog.
  */
 export function runPhases<Context extends PhaseContext, Result>(
   phases: readonly LedgerPhase<Context, Result>[],
@@ -41,7 +47,10 @@ export function runPhases<Context extends PhaseContext, Result>(
   return undefined
 }
 
-/** For synchronous phases, whose caller has no use for what they found before an error. */
+/**
+ * Runs synchronous phases, and throws the ledger's error if there is one. It is for callers that report no partial
+ * result.
+ */
 export function runPhasesOrThrow<Context extends PhaseContext>(
   phases: readonly LedgerPhase<Context>[],
   context: Context,

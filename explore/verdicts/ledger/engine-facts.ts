@@ -1,4 +1,8 @@
-/** Translates the results of the engines into facts. */
+/**
+ * Translates the results of random runs, exhaustive search and guided search into the ledger's facts. Each engine
+ * reports in a form of its own, and the rule in `verdict.ts` knows none of them. This file also decides when random
+ * runs that found no violation are still no evidence for a pass.
+ */
 import {
   isHistoryProperty,
   isInvariant,
@@ -29,8 +33,13 @@ function witnessOf({ name, kind }: AnyProperty, source: RunSource, origin: RunOr
 }
 
 /**
- * The states in which the property could not be judged. `reason` is that of the engine's own finding. It is about a state only for
- * invariants, histories and `finally`: for other kinds, an engine means that it cannot judge them at all.
+ * Returns a fact for each way in which some state escaped the property: the engine could not judge the state, an
+ * operation of a simulated program may or may not wait forever there, or the property itself said that it could not
+ * decide.
+ *
+ * `reason` is the engine's own. It describes a reachable state only for invariants, histories and `finally`. For any
+ * other kind it means that this engine cannot judge the property at all. That must not withdraw a pass that another
+ * engine has earned, so it yields no fact.
  */
 export function undecidedFacts(
   property: AnyProperty,
@@ -55,6 +64,7 @@ export function factsOfRuns(findings: PropertyFindings, terms = PROTOCOL_KIND.te
     const { name } = property
     const { run, stall, undecided, threw } = findings.of(name)
     if (run !== undefined) return [witnessOf(property, 'run', { run }, threw)]
+    // A stall that is proved is a violation. One that is not proved only makes the verdict `unknown`.
     if (stall?.isProved) return [witnessOf(property, 'probe', { run: stall.run })]
     const gap = stall && noProgressVerdict(property, stall.error, undecidedWaitOf(property, observed.diagnostics))
     return [
@@ -65,6 +75,7 @@ export function factsOfRuns(findings: PropertyFindings, terms = PROTOCOL_KIND.te
   })
 }
 
+/** Says why runs without a witness give no pass. Returns `undefined` if some run could have violated the property. */
 function gapOfRuns(property: AnyProperty, findings: PropertyFindings, noStep: string): Gap | undefined {
   const { runs, steps, coverage, activity } = findings
   const { nonVacuousRuns, vacuous, busy } = findings.of(property.name)
@@ -82,13 +93,16 @@ function gapOfRuns(property: AnyProperty, findings: PropertyFindings, noStep: st
 export interface SearchDetails {
   /** The state limit of the search. */
   readonly limit: number
-  /** Of the property's violation or stall. */
+  /** The trace of the property's violation or stall, if the search found one. */
   readonly trace?: Trace | undefined
   /** Why the search was cut short, if it was. */
   readonly interrupted?: string | undefined
 }
 
-/** The facts of a search of the configuration itself. `report` is absent if the search never began. */
+/**
+ * The facts of a search of the requested configuration, as opposed to a restriction or a smaller scope of it, whose
+ * passes say nothing about the whole. `report` is absent if the search never began.
+ */
 export function factsOfSearch(
   property: AnyProperty,
   report: SearchReport | undefined,
@@ -100,12 +114,15 @@ export function factsOfSearch(
   const finding = report?.findings.find((each) => each.property === name)
   const searched = { type: 'searched', property: name, limit, end: report?.end ?? 'stop', view } as const
   if (length !== undefined) {
-    // The trace of a stall goes on after the state that the search found.
+    // The trace's length is preferred, because the trace of a proved stall continues past the state that the search
+    // found.
     const witness = witnessOf(property, 'search', { searchedSteps: trace?.steps.length ?? length }, reason)
-    // A `sometimes` that throws is violated.
+    // A run to a `sometimes` normally makes it valid. If its predicate threw in that state, the search calls it
+    // invalid.
     return [searched, { ...witness, ...(verdict === 'invalid' && { verdict }), trace } as WitnessFact]
   }
-  // Without a run, only an unreachable `sometimes` is invalid.
+  // The only result that is `invalid` without a run, and so has no cause, is a `sometimes` that a complete search never
+  // reached. It is recorded as a gap with the cause `limit`, by which `Ledger.isUnreachable` recognises it.
   const gap = verdict === 'valid' ? undefined : { cause: result.cause ?? 'limit', reason: reason! }
   return [
     {
@@ -122,7 +139,10 @@ export function factsOfSearch(
   ]
 }
 
-/** Guided search gives no evidence for a pass, because it does not detect vacuity. */
+/**
+ * Guided search does not track whether its states could have violated a property. So it yields only findings, and never
+ * a fact on which a pass could rest.
+ */
 export function factsOfGuidedSearch(
   properties: readonly AnyProperty[],
   { strategy, seed }: Pick<GuidedRequest, 'strategy' | 'seed'>,
@@ -143,7 +163,7 @@ export function factsOfGuidedSearch(
   })
 }
 
-/** The passes among `verdicts` that depend on something which was never exercised. */
+/** Returns a fact for each of `verdicts` that becomes `unknown` because of something that was never exercised. */
 export const factsOfUnexercised = (
   verdicts: readonly PropertyVerdict[],
   unexercised: readonly Unexercised[],

@@ -1,4 +1,7 @@
-/** What a phase can learn about a property. All facts except an error are plain data, so they can cross threads and machines. */
+/**
+ * The types of fact that a phase can add to a ledger. A fact says what some work found about a property, and leaves the
+ * verdict to `verdict.ts`. All facts except an error are plain data, so they can cross threads and machines.
+ */
 import type { Trace } from '../../../traces/index.js'
 import type { LivenessCut } from '../../exhaustive/explicit/conclude.js'
 import type { SearchReport } from '../../exhaustive/explicit/search-report.js'
@@ -6,7 +9,10 @@ import type { UnknownVerdict } from '../../judging/unknown-cause.js'
 import type { GuidedFinding, GuidedStrategyName } from '../../random/guided/index.js'
 import type { ScriptResult } from '../../scripts/index.js'
 
-/** Why some work is no evidence that a property holds. */
+/**
+ * The reason why some work is no evidence that a property holds, for example that no run could have violated it. If the
+ * verdict rests on that work, it is `unknown` with this cause and reason.
+ */
 export type Gap = Pick<UnknownVerdict, 'cause' | 'reason'>
 
 /** The fields of a verdict that say where its run was found. */
@@ -21,23 +27,35 @@ export interface RunOrigin {
 }
 
 /**
- * - `comparison`: a run that an inherited expectation does not excuse, in place of one that it does.
+ * The work that found a run. These sources need a word:
+ *
+ * - `comparison`: the comparison with the base found a violation that the base cannot have. It replaces the witness
+ *   that was known, which the base may share.
+ * - `saved`: a saved failure that still fails.
  * - `stored`: the witness of an expected result in an earlier check, which the current model has confirmed.
- * - `probe`: the continuation of a random run, which proved that it cannot finish.
+ * - `probe`: the continuation of a random run, which proved that the run cannot finish.
  * - `script`: the run of a script, or its continuation.
  */
 export type RunSource = 'comparison' | 'saved' | 'stored' | 'run' | 'probe' | 'search' | 'guided' | 'script' | 'shard'
 
-/** Shrinking adds the same fact again, with its trace. */
+/**
+ * A run that some work has found. At first the fact only says how to repeat the run, by `origin.run` or by `path`.
+ * Shrinking later adds the same fact with a `trace`, which is then the stronger of the two.
+ */
 interface FoundRun {
   readonly property: string
   readonly source: RunSource
   readonly origin: RunOrigin
-  /** The steps in the declared scenario, for a run that has no index: one of a search, or a stored one. */
+  /**
+   * The steps of the run in the declared scenario. It is needed if the run is not a random one, and so has no index.
+   */
   readonly path?: GuidedFinding['path']
   /** For the trace of a stored run: where an earlier check found it. */
   readonly firstFound?: Pick<Trace['origin'], 'seed' | 'run'>
-  /** Among guided searches that run at once. The lowest wins, so that timing does not choose between two findings. */
+  /**
+   * The position of the search among the guided searches that run at once. The finding with the lowest position is
+   * kept, so that timing does not decide between two of them.
+   */
   readonly searchIndex?: number
   readonly trace?: Trace | undefined
 }
@@ -69,7 +87,7 @@ export interface SampledFact {
   readonly gap?: Gap | undefined
 }
 
-/** A search of the configuration itself. Without a gap, some of its states could have violated the property. */
+/** A search of the requested configuration. Without a gap, some of its states could have violated the property. */
 export interface SearchedFact {
   readonly type: 'searched'
   readonly property: string
@@ -77,10 +95,13 @@ export interface SearchedFact {
   readonly limit: number
   readonly end: SearchReport['end']
   readonly gap?: Gap | undefined
-  /** Whether progress was checked from only some of the states. */
+  /** Set if the probe for stalls started from only some of the states. Even a complete search is then no proof. */
   readonly isPartlyProbed?: boolean
+  /** For a pass that holds only within some limits: those limits, as a report words them. */
   readonly upTo?: string | undefined
+  /** For liveness: the bounds that cut behaviours short, and whether one of those was still waiting for the goal. */
   readonly cut?: LivenessCut | undefined
+  /** For liveness: the name of the abstraction by which the search compared states. */
   readonly view?: string | undefined
 }
 
@@ -103,6 +124,10 @@ export interface UnexercisedFact {
 export interface ComparisonFact {
   readonly type: 'comparison'
   readonly property: string
+  /**
+   * `applies`: the base has the violations that were compared, so the inherited expectation excuses them. `lapsed`: the
+   * base cannot have one of them, so the expectation no longer counts, and the property must hold.
+   */
   readonly status: 'applies' | 'lapsed' | 'unknown'
   /** Why the status is `unknown`. */
   readonly reason?: string
@@ -115,7 +140,10 @@ export interface ComparisonFact {
   readonly rules?: readonly string[]
 }
 
-/** The search for a run that follows a script. No other work says anything about one. It has no run if its job was lost. */
+/**
+ * The result of the search for a run that follows a script. No other work judges a script, so this fact alone gives its
+ * verdict. It has no run if the job ended without an answer.
+ */
 export interface ScriptFact extends Pick<ScriptResult, 'verdict'>, Partial<Pick<ScriptResult, 'path' | 'trace'>> {
   readonly type: 'script'
   readonly property: string
@@ -126,12 +154,12 @@ export interface StopFact {
   readonly type: 'stop'
   /** Absent if it concerns all properties. */
   readonly property?: string
-  /** `limit`: of time or memory, or an interrupt. */
+  /** `limit` stands for a limit on time or memory, and for an interrupt. */
   readonly by: 'assertion' | 'bail' | 'limit'
   readonly reason: string
 }
 
-/** It concerns all properties. */
+/** An error that ended a phase. It concerns all properties. */
 export interface ErrorFact {
   readonly type: 'error'
   readonly property?: undefined

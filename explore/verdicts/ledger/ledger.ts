@@ -1,4 +1,10 @@
-/** What all phases have learnt about the properties of one configuration. Facts are only ever added. */
+/**
+ * The ledger: what all phases have learnt about the properties of one configuration.
+ *
+ * Facts are only ever added, and the ledger keeps the strongest of each type for each property (`strongest.ts`). A
+ * verdict is not stored, but derived from those facts whenever it is asked for (`verdict.ts`). So the same facts give
+ * the same verdicts, however the work was divided into rounds, workers or shards.
+ */
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { Expectation } from '../../../properties/internal.js'
@@ -15,6 +21,7 @@ export class Ledger {
   #known = new Map<string | undefined, StrongestFacts>()
 
   add(...facts: readonly LedgerFact[]): this {
+    // A comparison that has found a new anomaly carries its counterexample, which is entered as a witness too.
     const witnesses = facts.flatMap((fact) => (fact.type === 'comparison' && fact.witness) || [])
     for (const fact of [...facts, ...witnesses])
       this.#known.set(fact.property, withFact(this.#known.get(fact.property) ?? {}, fact))
@@ -27,6 +34,7 @@ export class Ledger {
     return copy
   }
 
+  /** The strongest facts about the property, including those that concern all properties. */
   about(property: string): StrongestFacts {
     const common: LedgerFact[] = Object.values(this.#known.get(undefined) ?? {})
     return common.reduce(withFact, this.#known.get(property) ?? {})
@@ -45,6 +53,7 @@ export class Ledger {
   holdsEverywhere(property: string): boolean {
     const { witness, searched, later } = this.about(property)
     if (witness !== undefined || searched?.end !== 'complete') return false
+    // Nothing within the clock's horizon tested the property, but a complete search past the horizon may have.
     if (searched.gap?.cause === 'vacuous') return later?.isProved === true
     return searched.gap === undefined && !searched.isPartlyProbed && searched.upTo === undefined
   }
@@ -62,6 +71,7 @@ export class Ledger {
     return facts.witness.verdict === 'invalid' ? facts.witness : undefined
   }
 
+  /** The error that has ended the work, unless it is a failed assertion that is reported as a violation. */
   get error(): ErrorFact | undefined {
     const common = this.#known.get(undefined) ?? {}
     return unexplainedError(common) && common.error

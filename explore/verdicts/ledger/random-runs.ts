@@ -1,4 +1,8 @@
-/** The phase of random runs, for a check that stays in one thread. */
+/**
+ * A phase that makes random runs in batches, and adds their facts to the ledger. It is for callers that stay in one
+ * thread, such as the check of a generated scenario or of a remedy. `check` itself spreads its runs over workers, in
+ * `runner/check/phases/runs.ts`.
+ */
 import type { PropertyFindings } from '../../random/sample/conclude.js'
 import type { BatchRequest, Sampler } from '../../random/sample/sampler.js'
 import type { LedgerPhase, PhaseContext } from './driver.js'

@@ -1,12 +1,19 @@
 /**
- * Keeps the strongest fact of each type. The facts of a type are totally ordered, so the result depends on neither the order nor
- * the repetition of the facts.
+ * Decides which of two facts of one type the ledger keeps.
+ *
+ * The facts of a type are totally ordered: first by a rank that prefers the more informative one, and then by their
+ * text. Keeping the best of a total order gives the same result for any order and any repetition of the facts. That is
+ * why a verdict does not depend on which worker or shard answers first.
  */
 import { failedAssertionOf } from '../../../kernel/vocabulary/assertions/index.js'
 import type { ComparisonFact, LedgerFact, RunSource, StopFact } from './facts.js'
 
 export type StrongestFacts = { readonly [Fact in LedgerFact as Fact['type']]?: Fact }
 
+/**
+ * In each of these lists, an earlier entry is stronger. A new anomaly comes first here, because the report must show it
+ * instead of a violation that the base has too.
+ */
 const WITNESS_ORDER: readonly RunSource[] = [
   'comparison',
   'saved',
@@ -18,14 +25,20 @@ const WITNESS_ORDER: readonly RunSource[] = [
   'script',
   'shard',
 ]
-/** The stall of a search is a shortest one. */
+/** A search comes first, because the stall that it finds is a shortest one. */
 const STALL_ORDER: readonly RunSource[] = ['search', 'run', 'guided', 'shard']
-/** A bug often makes a declaration false, which ends a search. The error of a run shows the bug itself. */
+/**
+ * The error of a run comes first, because it shows the bug itself. The error of a search is often a mere consequence:
+ * the bug makes a declaration of the model false, and the search ends when it notices that.
+ */
 const ERROR_ORDER: readonly (RunSource | undefined)[] = ['run', 'saved', 'guided', undefined]
 const COMPARISON_ORDER: readonly ComparisonFact['status'][] = ['lapsed', 'unknown', 'applies']
 const STOP_ORDER: readonly StopFact['by'][] = ['assertion', 'bail', 'limit']
 
-/** Lower is stronger. */
+/**
+ * Ranks are compared entry by entry, and the lower one is stronger. Between two results of equally much work, the one
+ * with a gap is kept, so that a tie never produces a pass.
+ */
 function rankOf(fact: LedgerFact): number[] {
   switch (fact.type) {
     case 'witness':

@@ -1,4 +1,10 @@
-/** The one rule that derives the verdict of a property from what is known about it. */
+/**
+ * The one rule that derives the verdict of a property from the facts in a ledger.
+ *
+ * A witness decides the property whatever else is known, because a run is proof by itself. Without one, a pass needs
+ * both work that could have found a violation, and the absence of any reason to distrust that work. Everything else is
+ * `unknown`, with the first reason that applies: an error, a stop, a stall, a doubt, or a gap in the work.
+ */
 
 import { isLiveness, isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { ModelError } from '../../../kernel/index.js'
@@ -17,12 +23,15 @@ export interface DerivedVerdict
   readonly upTo?: string
 }
 
-/** The work that a pass rests on. The findings of all other work count as well. */
+/** The work that a pass rests on. A witness, stall or doubt from any other work counts all the same. */
 export type PassBasis = 'sampled' | 'searched'
 
 const NOT_CHECKED: Gap = { cause: 'undecided', reason: 'not checked' }
 
-/** No finite run violates liveness, so by default its pass rests on a search, and any other on the random runs. */
+/**
+ * By default, the pass of a liveness property rests on a search, because no finite run can violate it. The pass of any
+ * other property rests on the random runs.
+ */
 export function deriveVerdict(
   property: Kind,
   facts: StrongestFacts,
@@ -36,28 +45,34 @@ export function deriveVerdict(
 
   const [error, stall] = [unexplainedError(facts), openStall(property, facts)]
   if (error !== undefined) return unknown({ cause: 'interrupted', reason: reasonOfError(error) })
-  // A limit takes nothing from a stall that was found before it.
+  // If a limit ended the work after a stall had been found, the stall is reported: it tells the user more than the
+  // limit does.
   if (stop !== undefined && (stop.by !== 'limit' || stall === undefined))
     return unknown({ cause: stop.by === 'bail' ? 'bail' : 'interrupted', reason: stop.reason })
   if (stall !== undefined) return { ...unknown(stall.gap), ...stall.origin }
 
+  // A doubt forbids a pass however much work was done, so every path to `valid` below must test it.
   const doubt = (undecided ?? unexercised)?.gap
-  // A liveness search that ended before any behaviour tested the property leaves it to the ends of the random runs.
+  // A liveness search may reach its limit before any behaviour has tested the property. The pass can then rest on the
+  // random runs instead, each of which was continued fairly, and `upTo` says so.
   const isLeftToRuns = isLiveness(property) && searched?.gap?.cause === 'limit' && searched.end !== 'complete'
   if (doubt === undefined && isLeftToRuns && sampled !== undefined && sampled.gap === undefined)
     return { ...view, verdict: 'valid', upTo: `${count(sampled.runs, 'random run')}, each continued fairly` }
   const own = gapOf(property, facts, basis)
+  // A property that nothing tested within the clock's horizon still passes if a search past the horizon has tested it.
   const isTestedLater = own?.cause === 'vacuous' && facts.later !== undefined
   const gap = doubt ?? (isTestedLater ? undefined : own)
   if (gap !== undefined) return unknown(gap)
   return { ...view, verdict: 'valid', ...(searched?.upTo !== undefined && { upTo: searched.upTo }) }
 }
 
+/** Says why the work that `basis` names gives no pass, or returns `undefined` if it gives one. */
 function gapOf({ kind }: Kind, facts: StrongestFacts, basis: PassBasis): Gap | undefined {
   const work = facts[basis]
   if (work === undefined) return NOT_CHECKED
   const complete = facts.searched?.end === 'complete' ? facts.searched : undefined
-  // A complete search has seen every state of the runs, and knows better whether any could have violated the property.
+  // The states of a complete search include those of every run. If it found that none could have violated the property,
+  // the pass is vacuous, whatever the runs reported.
   if (work.gap === undefined) return complete?.gap?.cause === 'vacuous' ? complete.gap : undefined
   const isUnreachable = isReachability({ kind }) && basis === 'sampled' && complete?.gap?.cause === 'limit'
   return isUnreachable && work.gap.cause === 'limit'
@@ -65,13 +80,20 @@ function gapOf({ kind }: Kind, facts: StrongestFacts, basis: PassBasis): Gap | u
     : work.gap
 }
 
-/** A liveness search probes for a stall where its limit cuts behaviours short. A complete one follows them instead. */
+/**
+ * Returns the property's stall, unless a search has refuted it. A stall only means that a probe found no way to finish.
+ * A complete liveness search has followed every behaviour to its end, so it overrules the probe, unless it found a
+ * stall itself.
+ */
 export function openStall(property: Kind, { stall, searched }: StrongestFacts): StallFact | undefined {
   const isRefuted = isLiveness(property) && searched?.end === 'complete' && searched.gap?.cause !== 'no-progress'
   return isRefuted ? undefined : stall
 }
 
-/** A failed assertion arrives as an error, and stays one unless a run reproduces it. */
+/**
+ * Returns the error that ended the work, if it is still to be reported as one. A failed assertion first arrives as an
+ * error. Once a run has reproduced it, a `stop` by `assertion` is added, and it is reported as a violation instead.
+ */
 export const unexplainedError = ({ error, stop }: StrongestFacts): Error | undefined =>
   stop?.by === 'assertion' && failedAssertionOf(error?.error) !== undefined ? undefined : error?.error
 

@@ -1,6 +1,9 @@
 /**
- * Finds the operations and HTTP routes that never succeeded. In real code, the lines after a failure were then never
- * checked, so a pass is vacuous. Every `fail` of a model was written on purpose, and a model need not answer at all.
+ * Finds the operations and HTTP routes that never succeeded in a check.
+ *
+ * In real code, an operation that always fails usually means a broken setup, and the lines after the failure were never
+ * checked. So the passes are vacuous, unless the user has declared the failure as expected. In a model, every `fail`
+ * was written on purpose, and an operation need not be answered at all, so the passes stand.
  */
 import { implementationOf } from '../../../kernel/index.js'
 import type { Cluster } from '../../../kernel/system/index.js'
@@ -14,8 +17,9 @@ interface Failure {
   readonly count: number
 }
 
-/** The severity is that for a model. */
+/** `severity` is the one that applies to a model. `neverSucceeded` adjusts it for real code. */
 interface Finding extends Omit<Unexercised, 'status'> {
+  /** Whether it ended with a failure, as opposed to never ending. */
   readonly hasFailed: boolean
 }
 
@@ -24,7 +28,8 @@ export function neverSucceeded(cluster: Cluster, observations: ObservedActivity)
   const expected = runtime?.expectedFailures(cluster.config as never) ?? []
   const findings = [...failedRoutes(observations), ...failedOperations(cluster, observations, expected)]
   const isExpected = ({ names }: Pick<Finding, 'names'>) => names.every((name) => expected.includes(name))
-  // One declaration for all, since an operation often fails because a route does.
+  // Every message suggests the same complete list. An operation often fails because a route does, and the user should
+  // not have to declare them one check at a time.
   const failing = findings.flatMap(({ names, hasFailed }) => (hasFailed ? names : []))
   const list = [...new Set([...expected, ...failing])].map((name) => `'${name.replace(/['\\]/g, '\\$&')}'`)
   const advice = `If that is intended, set checks: { expectedFailures: [${list.join(', ')}] }`

@@ -1,4 +1,7 @@
-/** Decides from a cluster alone, without running it, why a fault cannot occur. */
+/**
+ * Decides from the declarations of a cluster, without running it, why a fault with a budget cannot occur. An example is
+ * a budget of crashes where every node is reliable. `faults.ts` reports these obstacles, and decides how grave each is.
+ */
 import {
   type BudgetName,
   type EventDefinition,

@@ -1,4 +1,8 @@
-/** Finds the faults that have a budget and never occurred, and the declarations that need a fault without a budget. */
+/**
+ * Finds the faults that have a budget and never occurred, since a pass would otherwise seem to cover them. It also
+ * finds the reverse mistake: a role that declares a buffered disk or Byzantine messages, while the fault that would
+ * test them has no budget.
+ */
 import { BUDGETS, type BudgetName, eventOfBudget, isBound, prerequisitesOf } from '../../../kernel/base/events/index.js'
 import { catchModelError, isShipped } from '../../../kernel/index.js'
 import { buildCluster, type Cluster, perConfig } from '../../../kernel/system/index.js'
@@ -22,7 +26,7 @@ export function unexercisedFaults(
   overrides: Overrides,
   observations: ObservedActivity | undefined,
 ): Unexercised[] {
-  // Timeouts are unlimited by default, which declares nothing.
+  // Timeouts are unlimited by default, so an unlimited bound does not mean that the author expects any.
   const { budgets } = cluster
   const budgeted = BUDGETS.filter((name) => budgets[name] > 0 && !(name === 'timeout' && budgets[name] === Infinity))
   const missing = budgeted.flatMap((name): MissingFault[] => {
@@ -42,11 +46,15 @@ export function unexercisedFaults(
     })
 }
 
-/** A fault that finds nothing to act on leaves the passes true, so it is only a warning. */
+/**
+ * Reports a fault that the declarations allow, if it never occurred. Such a fault found nothing to act on in the
+ * behaviour that was checked, so the passes are still true, and it is at most a warning.
+ */
 function unobservedFault(name: BudgetName, observations: ObservedActivity): MissingFault[] {
   const { activity, isComplete } = observations
   const { messages, budget } = eventOfBudget(name)
-  // A program can be doomed to have its next call refused although it never makes one.
+  // A fault can make the next call of a program fail, and so spend its budget, although the program never makes a call.
+  // So a fault that acts on messages counts as exercised only if some message was sent.
   const lacksMessages = messages !== null && messages !== 'forges' && !activity.hasMessages
   if (activity.budgets.includes(name) && !lacksMessages) return []
   const reason = lacksMessages ? NO_MESSAGES : isComplete ? budget.whyNeverEnabled : undefined
@@ -57,8 +65,9 @@ function unobservedFault(name: BudgetName, observations: ObservedActivity): Miss
 }
 
 /**
- * A fault that the declarations rule out would strike the real system, so a pass says nothing about it. That is accepted
- * only if it was switched off on purpose: by an override, or in some configurations and not in others.
+ * Decides how grave it is that the declarations rule out a fault which has a budget. The fault would still strike the
+ * real system, and a pass says nothing about it, so by default the passes are vacuous. They stand if the fault was
+ * evidently switched off on purpose: by an override, or in this configuration and not in another.
  */
 function severityOf(
   cluster: Cluster,
@@ -66,11 +75,13 @@ function severityOf(
   name: BudgetName,
   { cause }: FaultObstacle,
 ): Unexercised['severity'] {
+  // The fault that must come first has an entry of its own, with the severity that it deserves.
   if (cause === 'prerequisite') return 'info'
   if (cause === 'size') return 'warning'
   const isSwitchedOffIn = (faults: object): boolean =>
     cause === 'budget' && prerequisitesOf(name).some((fault) => fault in faults)
   if (eventOfBudget(name).isRecovery && isSwitchedOffIn({ ...declaredFaults(cluster), ...overrides })) return 'info'
+  // The user has asked for this very fault, and would take a pass to cover it.
   if (name in overrides) return 'vacuous'
   if (isSwitchedOffIn(overrides)) return 'warning'
   const canOccurIn = (other: Cluster): boolean => other.budgets[name] > 0 && findObstacle(other, name) === undefined

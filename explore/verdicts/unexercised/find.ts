@@ -1,4 +1,8 @@
-/** Collects everything that one configuration declares and its check did not exercise. */
+/**
+ * Collects the faults, operations, roles and refined actions that one configuration declares and its check did not
+ * exercise. The caller reports the list, and passes it to `withoutVacuousPasses`. Properties that were left out are
+ * listed separately, by `properties.ts` and `lemmas.ts`.
+ */
 
 import type { AnyProtocol } from '../../../kernel/index.js'
 import { modelKind } from '../../../kernel/index.js'
@@ -8,7 +12,8 @@ import { unexercisedOperations } from './operations.js'
 import { namesText, type ObservedActivity, observedStatus, scopeText, type Unexercised } from './unexercised.js'
 
 /**
- * Covers faults, operations, roles and the actions of refined machines. Without `observations`, it finds only what the declarations rule out. Calls no handler.
+ * Without `observations`, it finds only what the declarations rule out. It calls no handler.
+ *
  * @throws ModelError if the protocol cannot be set up
  */
 export function findUnexercised(
@@ -30,7 +35,11 @@ export function findUnexercised(
   ]
 }
 
-/** The verdict repeats the message. It is also needed here, since a search may find what the runs before it did not. */
+/**
+ * Lists the properties that reported a state which they could not judge. A pass may rest on the random runs, while only
+ * a later search met such a state. This entry lets `withoutVacuousPasses` withdraw that pass. Its severity is `info`,
+ * because the verdict then shows the same message.
+ */
 const undecidedProperties = ({ activity }: ObservedActivity): Unexercised[] =>
   (activity.reservations ?? []).flatMap(({ property, undecided: message }) =>
     message === undefined

@@ -1,4 +1,8 @@
-/** Declarations that a check never exercised: faults, properties, operations and roles. */
+/**
+ * Finds what a model or suite declares and a check never exercised: faults, properties, operations and roles. A check
+ * in which no crash occurred says nothing about crashes, so each finding is reported, and the gravest turn passes into
+ * `unknown`.
+ */
 
 export { findObstacle } from './fault-obstacles.js'
 export { findUnexercised } from './find.js'

@@ -1,4 +1,8 @@
-/** The lemmas that get no verdict: those that are waived, and those that a changed model no longer exercises. */
+/**
+ * Lists the lemmas that get a remark instead of a verdict: those that the suite waives, and inherited ones that a
+ * changed model no longer exercises. A lemma describes the internals of the original design, so a correct change may
+ * make it irrelevant.
+ */
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import type { Suite } from '../../../properties/index.js'
 import { isInheritedByChangedCode, originalsOfProperty } from '../../../properties/kinds/origin/index.js'
@@ -16,8 +20,9 @@ export const waivedLemmas = ({ waived = {}, properties }: Suite): Unexercised[] 
   }))
 
 /**
- * An inherited lemma may be about a situation that the change has removed. It is then a remark in place of a verdict,
- * but only if some other `sometimes` was reached, so that a model which does nothing cannot pass.
+ * Finds the inherited lemmas that are unreached or vacuous, as when the change has removed the situation that they
+ * describe. That is not held against the model, provided that some other `sometimes` was reached. Without that
+ * condition, a model that does nothing at all could pass.
  */
 export function outgrownLemmas(
   suite: Suite,

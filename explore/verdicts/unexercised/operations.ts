@@ -1,4 +1,8 @@
-/** Finds the operations that never began or overlapped, and the roles of real code that stayed idle. */
+/**
+ * Finds the parts of a workload that a check did not exercise, such as operations that never began or never succeeded.
+ * For real code it also finds signs of a setup that tests less than it seems to: operations that never overlapped, and
+ * roles that never sent or received anything.
+ */
 import { implementationOf } from '../../../kernel/index.js'
 import type { Cluster } from '../../../kernel/system/index.js'
 import { neverSucceeded } from './failures.js'
@@ -54,6 +58,7 @@ function whyNotInvoked({ isComplete, runs, truncatedRuns = 0 }: ObservedActivity
     : `${truncatedRuns} of ${runs} runs ended at the depth limit (raise --depth), and in the others ${waits}`
 }
 
+/** A simulated program can be interleaved only where it waits. If no operation ever did, no race was tested. */
 function neverOverlapped({ clients }: Cluster, observations: ObservedActivity): Unexercised[] {
   const operations = clients.flat()
   const isConcurrent = clients.filter((own) => own.length > 0).length > 1
@@ -70,7 +75,11 @@ function neverOverlapped({ clients }: Cluster, observations: ObservedActivity): 
   return [{ ...common, status: observedStatus(observations), severity: 'warning', message }]
 }
 
-/** Nodes that never communicate satisfy most invariants. If other roles do send, a silent one may be a pure receiver. */
+/**
+ * Finds the implemented roles that never sent a message, which often means that the adapter does not report them. Nodes
+ * that never communicate satisfy most invariants, so the passes are vacuous if no role sent anything. If others did,
+ * the silent role may be one that only receives, and it gets a warning.
+ */
 function silentRoles({ nodes }: Cluster, roles: readonly string[], observations: ObservedActivity): Unexercised[] {
   const { senders, hasMessages } = observations.activity
   const names = roles.filter((name) => !senders.includes(name) && nodes.some(({ role }) => role === name))

@@ -1,4 +1,8 @@
-/** Finds the properties of a suite that a configuration excludes. */
+/**
+ * Lists the properties of a suite that a check leaves out, each with the reason, so that nobody takes a pass to cover
+ * them. An omission that the author evidently intended is only `info`. One that may surprise the user is a warning, as
+ * when a variant inherits an `only` condition that was written for the configurations of its base.
+ */
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { declarationOf } from '../../../kernel/guards/index.js'
 import { canonicalText, isShipped, predicateOf, toJson } from '../../../kernel/index.js'
@@ -20,7 +24,11 @@ export interface SuiteSelection {
   readonly exhaustive?: Exhaustive | undefined
 }
 
-/** Returns nothing if `checked` is a selection of the applicable properties, as with `--property`. */
+/**
+ * Lists the properties that an `only` condition or the `without` of a declared search excludes. Returns nothing if
+ * `checked` lacks some applicable property: the user has then selected properties, as with `--property`, and knows that
+ * others are left out.
+ */
 export function excludedProperties(
   { suite, config, exhaustive }: SuiteSelection,
   checked: readonly { readonly name: string }[],
@@ -31,7 +39,8 @@ export function excludedProperties(
   const excluded = propertiesFor(suite, null).filter((property) => !applicable.includes(property))
   const omitted = excluded.filter(({ name }) => exhaustive?.without?.includes(name))
   const inapplicable = excluded.filter((property) => !omitted.includes(property))
-  // A search that changes some fields of a configuration is no reason to warn of what that configuration already excludes.
+  // A declared search may alter some fields of a named configuration. If that configuration already excludes the
+  // property, the exclusion is judged there, so that the altered fields do not cause a warning.
   const excludingConfig = (property: AnyProperty): string | object =>
     exhaustive === undefined || propertiesFor(suite, exhaustive.config).includes(property) ? config : exhaustive.config
   const unforeseen = inapplicable.filter(
@@ -39,7 +48,8 @@ export function excludedProperties(
       !isConfigChosenByAuthor(suite, property, isNamed) &&
       !isExcludedInOrigin(suite, property, excludingConfig(property)),
   )
-  // A search leaves out a known violation, or a `sometimes` that it cannot reach, without weakening its proof.
+  // Only leaving out a property that should hold weakens the proof of a search, and deserves a warning. Leaving out a
+  // known violation or a `sometimes` does not.
   const promised = omitted.filter(
     (each) => !isReachability(each) && exhaustiveExpectation(suite, each, exhaustive!).type === 'holds',
   )
@@ -61,7 +71,10 @@ export function excludedProperties(
   ]
 }
 
-/** A condition may read fields of the configuration that a replaced rule no longer uses. */
+/**
+ * Adds a caution if the variant replaces rules. An inherited `only` condition was written for the original rules, and
+ * may test fields of the configuration that the new ones no longer use.
+ */
 function staleConditionText(suite: Suite, properties: readonly AnyProperty[]): string {
   const origins = properties.flatMap((property) => inheritedFrom(suite, property) ?? [])
   const rules = [...new Set(origins.flatMap((origin) => replacedRules(origin, suite.protocol)))]
@@ -74,7 +87,10 @@ export interface UnsupportedProperty {
   readonly needs: string
 }
 
-/** One entry for each need. They make a pass vacuous if `checked` has no guarantee of the model. */
+/**
+ * Returns one entry for each thing that the mapping lacks, with the properties that need it. If none of the model's own
+ * guarantees is left in `checked`, a further entry makes the remaining passes vacuous.
+ */
 export function unsupportedProperties(
   { protocol, properties }: Suite,
   unsupported: readonly UnsupportedProperty[],
@@ -107,8 +123,8 @@ export const propertiesNotInCheckpoint = (properties: readonly AnyProperty[]): U
   entryFor(properties, 'warning', 'the checkpoint was written without them; a search without --resume checks them')
 
 /**
- * Whether the author of the condition also chose the configuration. A `sometimes` promises nothing, so it suffices that
- * another configuration checks it.
+ * Whether the author of the property's `only` condition also wrote this configuration, and so meant to exclude it. A
+ * `sometimes` promises nothing, so even an inherited one is accepted as long as some configuration still checks it.
  */
 function isConfigChosenByAuthor(suite: Suite, property: AnyProperty, isNamed: boolean): boolean {
   // A property of an installed package has no location.
@@ -118,7 +134,10 @@ function isConfigChosenByAuthor(suite: Suite, property: AnyProperty, isNamed: bo
   return isNamed && !isInherited
 }
 
-/** Whether the original protocol has this configuration too, and the suite still checks the property in another one. */
+/**
+ * Whether the exclusion is inherited unchanged: the original protocol has a configuration with the same values, and the
+ * suite still checks the property in another one.
+ */
 function isExcludedInOrigin(suite: Suite, property: AnyProperty, config: string | object): boolean {
   const [origin, name] = [inheritedFrom(suite, property), nameOfConfig(suite.protocol, config)]
   if (origin === undefined || name === undefined || property.only?.length === 0) return false

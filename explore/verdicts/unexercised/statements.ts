@@ -1,4 +1,8 @@
-/** Reports programming errors at real servers, and statements that they always rejected. The program may catch and drop such errors. */
+/**
+ * Reports the statements that a simulated program sent to a real server, and that failed there. A program may catch and
+ * drop such errors. A misspelt column would then leave the database untouched, and every property would pass. So the
+ * passes are vacuous after a programming error, if no statement ran, or if statements failed and no data changed.
+ */
 import type { Cluster } from '../../../kernel/system/index.js'
 import { type FailedStatement, statementKey } from '../../judging/coverage/statement-activity.js'
 import { namesText, type ObservedActivity, observedStatus, scopeText, type Unexercised } from './unexercised.js'
@@ -26,13 +30,16 @@ export function unexercisedStatements({ nodes, protocol }: Cluster, observations
     return group.length === 0 ? [] : [entry(group.map(nameOf), isVacuous, `${subject} ${predicate}: ${quote(group)}`)]
   }
   const successes = new Set(succeeded)
+  // A failure is `intermittent` if the same statement succeeded elsewhere, and `faulty` if the server blames the
+  // statement itself. A statement that names a missing object is not faulty if the program also creates that object,
+  // since it may be a test for its existence. Every other failure is `rejected`.
   const kindOf = ({ server, error }: FailedStatement) => {
     const hasSucceeded = (id: string | undefined) => id !== undefined && successes.has(statementKey(server, id))
     if (hasSucceeded(error.successId)) return 'intermittent'
     return error.isProgrammingError && !hasSucceeded(error.creationId) ? 'faulty' : 'rejected'
   }
   const ofKind = (kind: ReturnType<typeof kindOf>) => failed.filter((failure) => kindOf(failure) === kind)
-  // Such errors may be what the workload tests, unless they leave nothing to check.
+  // Rejections may be just what the workload tests. They make the passes vacuous only if no data changed at all.
   const isUnchanged = changed.length === 0
   const unchanged = isUnchanged ? ', and no data changed' : ''
   return [

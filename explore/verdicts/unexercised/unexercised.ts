@@ -1,4 +1,7 @@
-/** The data type for everything that was declared and never happened, and its effect on verdicts. */
+/**
+ * Defines `Unexercised`, the record of something that was declared and never happened in a check, and its effect on
+ * verdicts. The other files of this folder produce these records, with the helpers here for their messages.
+ */
 
 import { listText } from '../../../kernel/base/index.js'
 import { isQuiescenceProperty, isReachability } from '../../../kernel/base/property-kinds/index.js'
@@ -51,7 +54,11 @@ export const namesText = (singular: string, plural: string, names: readonly stri
 export const isPass = ({ verdict, kind }: Pick<PropertyVerdict, 'verdict' | 'kind'>): boolean =>
   verdict === 'valid' && !isReachability({ kind })
 
-/** Turns every pass into `unknown` if one of `unexercised` makes it vacuous, and that of a property which left a state undecided. */
+/**
+ * Withdraws the passes that `unexercised` calls into question. An entry with the severity `vacuous` turns every pass
+ * into `unknown`. An entry for a property that could not judge some state does so for that property alone. A verdict
+ * that does not change is returned as the same object.
+ */
 export function withoutVacuousPasses<V extends PropertyVerdict & { readonly upTo?: string }>(
   verdicts: readonly V[],
   unexercised: readonly Unexercised[],
@@ -59,7 +66,8 @@ export function withoutVacuousPasses<V extends PropertyVerdict & { readonly upTo
   const { message: reason, kind: cause } = unexercised.find(({ severity }) => severity === 'vacuous') ?? {}
   const undecided = unexercised.filter(({ kind, status }) => kind === 'property' && status === 'unobserved')
   return verdicts.map((verdict) => {
-    // A request that never succeeds is the reason why an outcome tests nothing.
+    // A `finally` that is already vacuous gets the more useful reason: it tested nothing because a request never
+    // succeeded.
     const isExplained =
       (cause === 'operation' || cause === 'route') && isQuiescenceProperty(verdict) && verdict.cause === 'vacuous'
     if (!isPass(verdict) && !isExplained) return verdict
