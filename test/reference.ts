@@ -1,7 +1,7 @@
 /**
- * The reference implementation of the kernel: protocol semantics over plain objects, without interning, cached reactions or
- * state vectors. It is short and slow; tests compare the kernel with it. It must not read the table of events,
- * so that a wrong row cannot agree with itself.
+ * The reference implementation of the kernel: protocol semantics over plain objects, without interning, cached
+ * reactions or state vectors. Start at `successors`, which lists what can happen in a state. It is short and slow, and
+ * tests compare the kernel with it. It must not read the table of events, so that a wrong row cannot agree with itself.
  */
 
 import { is } from 'immutable'

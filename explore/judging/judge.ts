@@ -1,4 +1,11 @@
-/** Evaluates properties on states and runs. Results are memoised on the parts of the state that were read. */
+/**
+ * Evaluates properties on the states and runs of one system. Random runs, shrinking and replay all ask a `Judge`, so
+ * they agree on what a violation is.
+ *
+ * Most steps change only one node, and most predicates read only a part of the state. So the answer of a predicate is
+ * cached by the parts that it read (`Memoised`), and that of a history checker by the id of the history. This is sound
+ * only for pure predicates, which is why they run under guards.
+ */
 
 import type { History } from '../../checkers/history/index.js'
 import type { CheckResult, HistoryChecker } from '../../checkers/index.js'
@@ -47,6 +54,7 @@ export class Judge {
   readonly #verdicts = new Map<HistoryChecker, Map<number, CheckResult>>()
   readonly #ignoredTimers = new Map<AnyProperty, readonly string[]>()
   readonly #quiescent = new Map<string, boolean>()
+  /** The cached answers of `awaitsTime`. */
   readonly #waiting = new Map<string, boolean>()
   /** The last history checked. Passing the same array to each checker lets them share work on it. */
   #lastHistory: { readonly id: number; readonly events: History } | undefined
@@ -62,7 +70,10 @@ export class Judge {
     }
   }
 
-  /** Adds the steps up to the first state in which the property raises an error. */
+  /**
+   * Gives an error of the property the schedule that reproduces it: the steps up to the first state in which it is
+   * raised.
+   */
   #blame(error: unknown, run: Run, property: AnyProperty): unknown {
     if (!(error instanceof ModelError) || error.schedule.length > 0) return error
     for (const index of run.states.keys()) {
@@ -109,6 +120,8 @@ export class Judge {
             this.answer(property, state) !== true,
         )
       case 'histories': {
+        // If the checker allows it, a run whose last history is not invalid is accepted without checking the earlier
+        // ones.
         if (!needsEveryPrefix(property.checker) && this.verdict(property.checker, run.last).verdict !== 'invalid')
           return undefined
         return firstIndex(run, (state) => this.verdict(property.checker, state).verdict === 'invalid')
@@ -121,7 +134,11 @@ export class Judge {
     }
   }
 
-  /** Whether a `finally` holds in a state whose quiescence only the idle probe could decide. That probe is then needless. */
+  /**
+   * A shortcut for simulated programs. Whether their states are quiescent can depend on the idle probe, which tries out
+   * their timers, and is slow. If a `finally` holds in such a state anyway, the answer cannot matter, and this returns
+   * true.
+   */
   holdsUnprobed(state: State, property: AnyProperty): boolean {
     const { system } = this
     return (
@@ -156,7 +173,7 @@ export class Judge {
     return conjunction(this.memosOf(property), state)
   }
 
-  /** Why the predicate has answered `true` for a state that it could not judge, if it has. */
+  /** A predicate that cannot judge a state answers `true`, and records why. Returns that reason, if there is one. */
   undecidedReasonOf({ name }: AnyProperty): string | undefined {
     return this.system.cluster.guards.reservations.get(name)?.undecided
   }
@@ -180,6 +197,10 @@ export class Judge {
     return steps
   }
 
+  /**
+   * The cached forms of the property's predicate. One that is a conjunction, such as a condition on each node, gets a
+   * cache for each conjunct, so that a step evaluates only those whose inputs have changed.
+   */
   memosOf(property: AnyProperty): readonly Memoised<PropertyAnswer>[] {
     let memos = this.#answers.get(property)
     if (!memos) {
@@ -195,7 +216,11 @@ export class Judge {
     return memos
   }
 
-  /** A `sometimes` that throws is merely not satisfied in that state, so the error is reported as a warning. */
+  /**
+   * Wraps a predicate in the guards that detect impure code and common slips. An exception normally counts as a
+   * violation. For a `sometimes` it only means that the state does not satisfy it, so there it is also reported as a
+   * warning.
+   */
   #guard(property: AnyProperty, part: (view: AnyView) => boolean): (view: AnyView) => PropertyAnswer {
     // Slips are looked for only in code that the user can edit.
     const scope = this.system.cluster.guards.propertyScope(property.name, isShipped(predicateOf(property)))
@@ -215,6 +240,7 @@ export class Judge {
     }
   }
 
+  /** The checker's result for the history of this state. Each history is checked only once. */
   verdict(checker: HistoryChecker, state: State): CheckResult {
     const id = state[this.system.at.history]!
     let verdicts = this.#verdicts.get(checker)
@@ -266,14 +292,18 @@ export class Judge {
     })
   }
 
-  /** With a `finally` property: whether it is judged in this state. */
+  /**
+   * Whether the state is quiescent. Given a `finally`, whether that property is judged here: its ignored timers do not
+   * count, and a state in which it `awaitsTime` is excluded.
+   */
   isQuiescent(state: State, property?: AnyProperty): boolean {
     return this.#isQuiescentNow(state, property) && !(property !== undefined && this.awaitsTime(state, property))
   }
 
   /**
-   * Whether a `finally` is false in this quiescent state, which has work left for a later time. As for liveness, that is no
-   * violation by itself: the progress check decides it, with time going on.
+   * Whether a `finally` is false in this state, while some node has work that becomes due at a later time. That work
+   * may still make it true, so the state is no violation by itself. The probe for stalls decides it, by letting time go
+   * on.
    */
   awaitsTime(state: State, property: AnyProperty): boolean {
     const { system } = this

@@ -1,4 +1,8 @@
-/** Scales the default budgets of a check to the cost of a simulation's background work, and of starting its processes. */
+/**
+ * Lowers the default budgets of a check for a target that runs real code. The defaults suit pure handlers, whose steps
+ * are cheap and cached. A simulated program may have background work, such as polling, that makes every run long, or
+ * processes that are slow to start. A number of runs, states or guided steps that the user gave is kept.
+ */
 import { DEPTH_DEFAULT } from '../../explore/index.js'
 import type { Target } from '../loading/targets.js'
 import { wireTarget } from '../loading/wire-target.js'
@@ -29,7 +33,10 @@ export async function withBackgroundBudgets(
     : scaleBudgets(plan, Math.max(cost, Math.ceil(Math.sqrt(startCost))))
 }
 
-/** A run starts each process at most once, but a search does so for every branch. So `cost` shrinks only the searches. */
+/**
+ * Scales a plan to `cost`, the relative cost of starting a process. A run starts each process at most once, but a
+ * search does so for every branch, so `cost` divides only the budgets of searches. `runCost` divides the runs.
+ */
 export function scaleToStart(plan: SamplingPlan, cost: number, runCost = 1): SamplingPlan {
   if (cost === 1) return plan
   const smaller = scaled(plan, Math.ceil(plan.runs / runCost), (budget) => Math.ceil(budget / cost))
@@ -38,8 +45,9 @@ export function scaleToStart(plan: SamplingPlan, cost: number, runCost = 1): Sam
 
 /** `cost` is that of a run, as a multiple of an ordinary one. Only the budgets that are defaults change. */
 export function scaleBudgets(plan: SamplingPlan, cost: number): SamplingPlan {
-  // A search replays the run up to each branch, so the length of runs counts twice. One that is smaller than a
-  // run would not get past the start of the workers, and would still probe each of its states for progress.
+  // A search replays the run up to each branch, so its budget is divided by the square of the cost. If fewer states are
+  // left than one run has steps, the search is turned off. It would not get past the start of the program's workers,
+  // and would still pay to probe each of its states for progress.
   const forSearch = (budget: number): number => {
     const share = Math.ceil(budget / cost ** 2)
     return share < DEPTH_DEFAULT ? 0 : share
@@ -60,7 +68,7 @@ function scaled(plan: SamplingPlan, runs: number, forSearch: (budget: number) =>
       guidedSteps: guided?.isRequested ? quick.guidedSteps : forSearch(quick.guidedSteps),
     },
     hasLateRuns: false,
-    // Another worker would start a server of its own, and repeat the pilot run.
+    // Batches go to one worker at a time. Another worker would start a server of its own, and repeat the pilot run.
     window: 1,
     ...(defaults?.runs && { runs }),
     ...(defaults?.states && {

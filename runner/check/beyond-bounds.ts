@@ -1,6 +1,10 @@
 /**
- * Looks past the declared bounds of a user's model. A positive bound is usually just a size, so a violation one step beyond it is
- * worth showing. It may also be an assumption, so the violation never counts. Bounds of zero and faults are assumptions.
+ * After a configuration of a user's model is proved, checks it briefly again with its bounds, such as that on timeouts,
+ * raised by one. A bound is usually chosen just to keep the search small, so a bug that needs one more timeout is worth
+ * showing. But it may also be an assumption of the design, so such a violation is only reported, and never changes a
+ * verdict.
+ *
+ * Fault budgets and bounds of zero are always taken as assumptions, and are not raised.
  */
 import { isShipped, ModelError } from '../../kernel/index.js'
 import { isBound } from '../../kernel/system/index.js'
@@ -15,7 +19,7 @@ import type { SamplingPlan } from './sampling-plan.js'
 import { TargetCheck } from './target-check.js'
 import type { BeyondBounds, TargetOutcome } from './target-outcome.js'
 
-/** Leaves out the suites that have failed within their bounds, where the next step is to fix that. */
+/** Tries each target beyond its bounds, except in suites that have failed within them: the user must fix that first. */
 export function withBeyondBounds(
   pool: WorkerPool,
   checkPlan: CheckPlan,
@@ -33,7 +37,10 @@ export function withBeyondBounds(
   )
 }
 
-/** Returns the outcome with `beyondBounds`, if a small round with higher bounds violates a property that it proved, or throws. */
+/**
+ * Runs one small round with higher bounds. Returns the outcome with `beyondBounds` if that round violates a property
+ * that was proved, or if the model throws in it. Otherwise it returns the outcome as it is.
+ */
 export async function checkBeyondBounds(
   pool: WorkerPool,
   outcome: TargetOutcome,
@@ -79,7 +86,7 @@ export async function checkBeyondBounds(
 /** The positive bounds that the proof of a user's configuration drew on, each raised by one. */
 function raisedBounds(outcome: TargetOutcome): Record<string, number> {
   const { target, budgets = {}, searched, asExpected } = outcome
-  // This looks for a bug that the bounds hide, and changes no verdict. A shipped protocol has no bug of the user's.
+  // The aim is to find a bug of the user's that the bounds hide, so shipped protocols and planted bugs are left out.
   if (target.caughtBy !== null || isShipped(target.protocol) || asExpected !== true || !isTargetProved(outcome))
     return {}
   const used: readonly string[] = searched?.requested.activity?.budgets ?? []

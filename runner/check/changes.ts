@@ -1,4 +1,8 @@
-/** Adds to the outcomes of a check whether each change to a model took effect, and what it gained and cost. */
+/**
+ * Adds two remarks to the outcome of a variant or an edited copy, after the check has ended. `withEffects` says whether
+ * any step differed from the base's, since a pass says little about a change that never took effect. `withChanges` says
+ * which guarantees the change gained, and what it costs. `runner/change/` computes both.
+ */
 import { type EffectWatch, measureChange } from '../change/index.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
@@ -8,7 +12,10 @@ import type { CheckPlan } from './plan.js'
 import { isPassProved, proofConditionOf } from './proof.js'
 import type { TargetOutcome } from './target-outcome.js'
 
-/** Leaves out the targets that failed or that `--bail` ended, whose abandoned jobs depend on the number of workers. */
+/**
+ * Leaves out the targets that failed or that `--bail` ended. Which of their jobs had finished by then depends on the
+ * number of workers, and the report must not.
+ */
 export function withEffects(
   effects: EffectWatch,
   checkPlan: CheckPlan,

@@ -1,4 +1,8 @@
-/** Requests the direct runs of a target, for `check` and `exhaust`. */
+/**
+ * Has a worker make the direct runs of a target, for both `check` and `exhaust`. Searches cache the results of handlers
+ * and merge equal values, which is sound only for pure code. Direct runs call the user's code without those shortcuts.
+ * Their report has a *doubt* for each property whose pass cannot be trusted, which the caller turns into `unknown`.
+ */
 import { type DirectReport, hasOwnCode } from '../../explore/analyses/direct/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { isUntouchedCopy } from '../loading/copies.js'
@@ -23,7 +27,7 @@ declare module '../workers/messages.js' {
 export const needsDirectRuns = (target: Target): boolean =>
   hasOwnCode(target.protocol, allProperties(target)) && !isUntouchedCopy(target.suite, target.reference.file)
 
-/** Returns nothing if the target needs none, and after a stop. */
+/** Returns `undefined` if the target needs no direct runs, or if the check is stopped before they end. */
 export async function runDirectly(
   { pool, stop }: { readonly pool: WorkerPool; readonly stop: Stop },
   target: Target,
@@ -38,7 +42,9 @@ export async function runDirectly(
   return stop.reason() === undefined ? interruptedReport(properties, result.lost) : undefined
 }
 
-/** Withdraws the passes of properties whose direct runs did not finish. */
+/**
+ * A report with a doubt about each of these properties, so that direct runs which did not finish never count as passed.
+ */
 export function interruptedReport(properties: readonly { readonly name: string }[], reason: string): DirectReport {
   const gap = { verdict: 'unknown', cause: 'interrupted', reason } as const
   return {
@@ -48,7 +54,10 @@ export function interruptedReport(properties: readonly { readonly name: string }
   }
 }
 
-/** Neither a pass nor a violation of such a property would be reliable, so it is not searched. */
+/**
+ * Whether searches evaluate the property itself wrongly. Neither a pass nor a violation would then be reliable, so it
+ * is not searched at all.
+ */
 export const isMisjudged = (report: DirectReport | undefined, { name }: AnyProperty): boolean =>
   report?.doubts.some((doubt) => doubt.property === name && doubt.isMisjudged) === true
 

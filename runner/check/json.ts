@@ -1,4 +1,7 @@
-/** The JSON report of `check`. Field names are a public interface. */
+/**
+ * Converts the outcomes of `check` into what `--json` prints and the library returns. `result.ts` documents the fields,
+ * whose names are a public interface.
+ */
 
 import { toModel } from '../../explore/exhaustive/model/index.js'
 import { budgetsJson } from '../../kernel/system/index.js'

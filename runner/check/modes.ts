@@ -1,4 +1,8 @@
-/** The modes of `check`, and the options that apply in each. */
+/**
+ * Says which options of `check` apply in which of its modes, such as `--vary` or `--against`. In any other mode an
+ * option gets a warning, or is refused if `refusedIn` says so, and is thus never silently ignored.
+ * `runner/options/modes.ts` enforces the table.
+ */
 import { WRITTEN_BY_MERGE } from '../options/across-commands.js'
 import type { GivenOf } from '../options/declare.js'
 import { ALL_MODES, defineModes } from '../options/modes.js'
@@ -85,7 +89,8 @@ export const CHECK_MODES = defineModes({
     database: ALL_MODES,
 
     path: { in: ['path', 'against'], refusedIn: { shard: ONE_RUN, vary: true } },
-    // The searches shrink the configuration, which a replaced workload may not fit.
+    // Only `--path` takes a workload. The searches of a check make the configuration smaller, and a given workload may
+    // not fit the result.
     workload: {
       in: ['path'],
       refusedIn: { default: 'it reproduces one run of check --vary', shard: ONE_RUN, vary: true, against: true },

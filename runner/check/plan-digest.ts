@@ -1,6 +1,9 @@
 /**
- * Identifies what a check's arguments resolved to. The model's sources alone do not: they may read the environment, or name
- * a program to simulate without importing it.
+ * Computes a digest of what the arguments of a check resolved to: its targets, configurations, properties, expectations
+ * and simulated programs. Each shard records it, and `merge` refuses shards whose digest differs from its own.
+ *
+ * Comparing the model's source files would not be enough. They may read the environment, or name a program to simulate
+ * without importing it.
  */
 import { createHash } from 'node:crypto'
 import { configName, expected, type Target } from '../loading/targets.js'

@@ -1,4 +1,8 @@
-/** Decides what a check has proved. Only a complete search of the requested configuration counts. */
+/**
+ * Decides which passes of a check are proofs, and which were cut short. A pass is a proof only if a search visited
+ * every state of the requested configuration; a restriction or a smaller scope does not count. Reports ask this file
+ * what they may claim, and the rounds ask it whether more work could still change a verdict.
+ */
 
 import type { ReductionDeclaration } from '../../explore/exhaustive/explicit/reduction/index.js'
 import { toModel } from '../../explore/exhaustive/model/index.js'
@@ -15,12 +19,16 @@ import type { TargetAssessment } from './target-outcome.js'
 export const holdsInAllStates = ({ ledger }: TargetAssessment, property: PropertyVerdict): boolean =>
   property.verdict === 'valid' && isSafety(property) && ledger.holdsEverywhere(property.name)
 
+/** Whether a pass is a proof. One of liveness is, unless `upTo` names a limit on the behaviours that were checked. */
 export const isPassProved = (
   assessment: TargetAssessment,
   property: TargetAssessment['properties'][number],
 ): boolean => (isLiveness(property) ? property.upTo === undefined : holdsInAllStates(assessment, property))
 
-/** What keeps a complete search from being a plain proof. */
+/**
+ * Says what a complete search still assumes, if anything. A machine's `constraint` hides the states outside it. A
+ * reduction hides states on the strength of `declarations`, which the search may not have been able to verify.
+ */
 export function proofConditionOf(
   target: Target,
   declarations?: readonly ReductionDeclaration[],
@@ -29,13 +37,19 @@ export function proofConditionOf(
   return restsOnAssumption(target, declarations) ? 'declarations' : undefined
 }
 
-/** Whether a complete search has left nothing to find. It may leave a property open: a symbolic one does not judge every kind. */
+/**
+ * Whether a complete search has shown that no run can decide the property otherwise. Completeness alone is not enough,
+ * because a symbolic search does not judge every kind of property.
+ */
 export const isSearchedOut = (ledger: Ledger, property: Pick<PropertyVerdict, 'name' | 'kind'>): boolean =>
   isReachability(property) ? ledger.isUnreachable(property) : ledger.holdsEverywhere(property.name)
 
 /**
- * Whether `holds` is true of every safety property that is expected to hold, and there is one. A machine's constraint hides
- * reachable states from every search. So may a declaration that was only assumed, unless the tests of a shipped model check it.
+ * Whether the target as a whole is proved: some safety property is expected to hold, and `holds` is true of all that
+ * are.
+ *
+ * It is never proved if the search may have missed reachable states, because of a machine's constraint or of a
+ * declaration that was only assumed. The declarations of shipped models are trusted, since their tests verify them.
  */
 export function areAllProved<Verdict extends PropertyVerdict>(
   { target, properties }: { readonly target: Target; readonly properties: readonly Verdict[] },
@@ -68,7 +82,10 @@ export const isTargetProved = (assessment: TargetAssessment): boolean =>
     holdsInAllStates(assessment, property),
   )
 
-/** Whether properties passed without a proof, and a violation of another, or in another configuration, has ended the searches that might have refuted them. */
+/**
+ * Whether some property has passed without a proof, after a violation ended the searches that might have refuted it.
+ * That violation may be of another property, or in another configuration.
+ */
 export function isCutByViolation(assessment: TargetAssessment): boolean {
   return hasViolationEndedSearches(assessment) && assessment.properties.some((each) => isUnprovedPass(assessment, each))
 }

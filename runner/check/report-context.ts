@@ -1,4 +1,7 @@
-/** The settings and files that a report of `check` needs besides the outcomes. */
+/**
+ * What the reports of `check` need besides the outcomes of its targets: the settings of the check, such as its seed and
+ * planned runs, and the files to which traces were written. The text and JSON reports share it.
+ */
 
 import type { Target } from '../loading/targets.js'
 import type { CheckFlags } from './options.js'

@@ -1,4 +1,7 @@
-/** Summarises the outcomes of a check. */
+/**
+ * Reduces the outcomes of a check to the summary from which its headline and exit code come (`runner/summary/`). For
+ * each target it says what the passes rest on: how many are proofs, how far those reach, and what they assume.
+ */
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { limitProof } from '../deadlines/index.js'
 import {

@@ -1,6 +1,7 @@
 /**
- * The outcome of checking one target: the verdicts that follow from its ledger, together with its evidence and its
- * notes.
+ * Defines the result of checking one target, and derives it from the target's ledger. The ledger gives each property a
+ * verdict. This file adds what the suite expects of each, the counterexamples to show, and the verdict of the target as
+ * a whole. The outcome also carries the evidence (`target-evidence.ts`) and the notes (`target-notes.ts`).
  */
 
 import { type Verdict, worst } from '../../checkers/index.js'
@@ -97,7 +98,10 @@ export function concludeTarget<Work extends Pick<TargetAssessment, 'target' | 'c
   return { ...work, ledger, properties, counterexamples, ...summariseTarget(target, properties, error), ...ending }
 }
 
-/** A `sometimes` that a complete search never reaches is violated, if the suite says that it is. Otherwise it stays `unknown`. */
+/**
+ * In a check, a `sometimes` that is not reached is `unknown`. But a suite may declare that it is unreachable in a
+ * configuration. If a complete search confirms that, it becomes the violation that the suite expects.
+ */
 function withExpectedUnreachability(target: Target, found: LedgerVerdict, ledger: Ledger): LedgerVerdict {
   const { cause, ...decided } = found
   if (cause !== 'limit' || !ledger.isUnreachable(found) || expectedViolationReason(target, found) === undefined)
@@ -111,10 +115,14 @@ const shownTrace = (ledger: Ledger, found: LedgerVerdict): Trace | undefined =>
 
 const entryOf = (name: string, trace: Trace | undefined): [string, Trace][] => (trace ? [[name, trace]] : [])
 
+/** Returns the outcome with its verdicts derived again, as if the ledger also had these facts. */
 export const withFacts = (outcome: TargetOutcome, ...facts: readonly LedgerFact[]): TargetOutcome =>
   concludeTarget(outcome, outcome.ledger.copy().add(...facts))
 
-/** A target is never as expected after an error, nor a planted bug unless the property that must catch it was checked. */
+/**
+ * Combines the verdicts of the properties into that of the target. `asExpected` is never true after an error. Nor is it
+ * for a planted bug, unless the property that must catch it was checked.
+ */
 export function summariseTarget(
   target: Target,
   properties: readonly PropertyVerdict[],

@@ -1,4 +1,11 @@
-/** The job that looks for evidence against calling an inherited planted bug harmless. */
+/**
+ * The worker's side of `phases/uncaught-bug.ts`. An edited copy inherits the planted bugs of its original, and its
+ * check may no longer catch one of them. The edit may have made the bug harmless, but the check may also have become
+ * too weak.
+ *
+ * This job looks for signs of the latter: further runs catch the bug, the bug breaks another part of the contract, the
+ * copy's property misses it in the original model too, or the edit cannot be what hides it.
+ */
 import { findUnexplainedMiss } from '../../explore/analyses/differences/index.js'
 import { Sampler } from '../../explore/index.js'
 import { missesOriginalBug, renamesOf } from '../../explore/verdicts/inherited/index.js'
@@ -9,7 +16,10 @@ import { loadWireTarget, type WireTarget } from '../loading/wire-target.js'
 
 interface UncaughtBugJob {
   readonly type: 'uncaughtBug'
-  /** The planted bug, with the safety properties of the contract that hold without it, and its own if that is one. */
+  /**
+   * The planted bug. Its properties are the safety properties of the contract that are expected to hold, and the one
+   * that must catch the bug, if that is a safety property.
+   */
   readonly target: WireTarget
   readonly caughtBy: string
   readonly seed: number
@@ -26,7 +36,10 @@ declare module '../workers/messages.js' {
   }
 }
 
-/** These runs are separate from those of the check, which may be few, and judge only the bug's own property. */
+/**
+ * The job makes runs of its own, because those of the check may be few, and judge only the property that must catch the
+ * bug.
+ */
 const RUNS = 1_000
 const BATCH_RUNS = 50
 

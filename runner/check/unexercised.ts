@@ -1,4 +1,8 @@
-/** Lists what the target of a check or a search declared and never exercised. */
+/**
+ * Gathers everything that a target declared and never exercised, for both `check` and `exhaust`. The rules are in
+ * `explore/verdicts/unexercised/`. This file decides whether the work went far enough for an absence to mean anything,
+ * and which properties get a remark instead of a verdict.
+ */
 
 import type { PropertyVerdict } from '../../explore/index.js'
 import type { Activity } from '../../explore/judging/coverage/index.js'
@@ -22,11 +26,15 @@ interface Observed extends Omit<ObservedActivity, 'activity'> {
   readonly activity: Activity | undefined
   /** The `sometimes` properties that an exhaustive search found in no state. */
   readonly unreachable?: readonly string[]
-  /** Of the diagnostics. */
+  /** The facts of the guards' diagnostics, not those of a ledger. They tell which messages a mapping has translated. */
   readonly facts: readonly string[] | undefined
 }
 
-/** `checked` lacks the properties that turn out to be unsupported, and the lemmas that have become remarks. */
+/**
+ * Returns the list, and in `checked` the verdicts that remain. Those lack the properties that turn out to be
+ * unsupported, and the lemmas that have become remarks. `omitted` are properties that the caller has left out, and
+ * reports itself.
+ */
 export function unexercisedBy<Verdict extends PropertyVerdict>(
   outcome: WithUnsupported<{ readonly target: Target; readonly properties: readonly Verdict[] }>,
   faults: FaultBudgets,

@@ -1,4 +1,10 @@
-/** Leaves out the optional properties that need more than the mapping of an implementation supplies. */
+/**
+ * Leaves out the properties that cannot be checked on an implementation.
+ *
+ * When real code runs in place of a role, a mapping translates its state and messages into the model's. A property may
+ * read something that the mapping does not supply. Unless the user selected it by name, it is *optional*: the check
+ * goes on without it, and reports what the mapping would have to add.
+ */
 import type { PropertyVerdict } from '../../explore/index.js'
 import type { UnsupportedProperty } from '../../explore/verdicts/unexercised/index.js'
 import { implementationOf, ModelError } from '../../kernel/index.js'
@@ -15,8 +21,9 @@ interface Attempt {
 export type WithUnsupported<Outcome> = Outcome & { readonly unsupported?: readonly UnsupportedProperty[] }
 
 /**
- * Repeats `check` without each optional property that reads something unmapped. What a property reads depends on the
- * state, so only the check itself can tell. Starting again ensures that no verdict rests on a part of the states.
+ * Calls `check`, and starts again without each optional property that turns out to read something unmapped. What a
+ * property reads depends on the state, so only the check itself can tell. That error ends the search, so without a new
+ * start the other verdicts would rest on only a part of the states.
  */
 export async function withSupportedProperties<Outcome extends Attempt>(
   target: Target,
@@ -38,7 +45,10 @@ export async function withSupportedProperties<Outcome extends Attempt>(
   }
 }
 
-/** The only property of a target was selected by name, as with `--property`, so its error stands. */
+/**
+ * Returns the property to leave out, if the error says that an optional one has read something unmapped. The error
+ * stands if it is the target's only property, as with `--property`, or the one that must catch a planted bug.
+ */
 export function unsupportedBy(error: unknown, target: Target): UnsupportedProperty | undefined {
   if (!(error instanceof ModelError) || error.unmapped === undefined) return undefined
   const { property: name, needs } = error.unmapped

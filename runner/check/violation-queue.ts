@@ -1,28 +1,39 @@
-/** Passes on the early violations of concurrently checked targets, in the order of the targets. */
+/**
+ * Orders the violations that are reported while a check is still running. Targets are checked concurrently, but the
+ * output must be the same for any number of workers. So each target has a queue, which holds its reports until all
+ * earlier targets have finished the round. `check-targets.ts` releases the queues one after another.
+ */
 import type { RemedyAdvice } from '../../explore/analyses/advice/index.js'
 import type { Trace } from '../../traces/index.js'
 import { urgentViolations, type ViolationsSoFar } from './early-violations.js'
 import type { SamplingPlan } from './sampling-plan.js'
 
-/** The early violations of one target. They are held until all earlier targets have finished the round. */
+/** The violations of one target that wait to be reported. */
 export class ViolationQueue {
   /** The advice that the reported violations got. */
   advice: ReadonlyMap<string, RemedyAdvice> | undefined
   readonly #held: ViolationsSoFar[] = []
   #deliver: ((violations: ViolationsSoFar) => void) | undefined
+  /** The number of counterexamples in the last report that was accepted. */
   #count = 0
   readonly #waiting: (() => void)[] = []
 
   constructor(
     readonly plan: SamplingPlan,
-    /** Passes the violations to `onCode` as soon as they lack only their advice. */
+    /**
+     * Adds source code and advice to the violations. Advice takes longer, so it calls `onCode` as soon as the code is
+     * ready.
+     */
     readonly advise: (
       violations: ViolationsSoFar,
       onCode: (violations: ViolationsSoFar) => void,
     ) => Promise<ViolationsSoFar>,
   ) {}
 
-  /** Ignores a report without a new urgent counterexample. */
+  /**
+   * Adds advice to the urgent violations (see `urgentViolations`), and reports them, unless none has a new
+   * counterexample.
+   */
   async add(found: ViolationsSoFar): Promise<void> {
     const urgent = new Set(urgentViolations(found.target, this.plan, found.properties).map(({ name }) => name))
     const counterexamples = new Map<string, Trace>([...found.counterexamples].filter(([name]) => urgent.has(name)))

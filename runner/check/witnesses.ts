@@ -1,6 +1,7 @@
 /**
- * Collects the extra traces that only pages show: a witness for each `sometimes`, and a counterexample for each
- * violated level that has none yet.
+ * Collects the extra traces that only the pages of `--report` show: a witness for each `sometimes`, and a
+ * counterexample for each violated property that no trace demonstrates yet. A check itself does not build those, to
+ * save time. The trace of a violated isolation or consistency level also serves for all stronger levels.
  */
 
 import { consistencyLevels, impliesConsistency } from '../../checkers/consistency/index.js'
@@ -35,6 +36,7 @@ export async function witnessesOf(
     if (verdict === 'invalid')
       return violatingProperty(name, outcome, (each) => outcome.counterexamples.has(each)) === undefined
     const key = JSON.stringify([outcome.target.reference, name])
+    // The set grows only for the first configuration that has reached the property.
     return isReachability({ kind }) && verdict === 'valid' && reached.size < reached.add(key).size
   }
   const jobs = outcomes.flatMap((outcome) => {

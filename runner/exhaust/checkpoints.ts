@@ -1,7 +1,11 @@
 /**
- * Saves and restores the state of a search. A checkpoint is one file: a JSON header line, followed by raw memory images
- * whose layout is specific to `IMAGE_VERSION`. If an earlier version's checkpoint no longer fits the engine or the
- * model, or changed properties cannot be judged on it, the search starts over and reports why.
+ * Saves the state of a long search to a file, and restores it for `--resume`. A checkpoint is one file: a JSON header
+ * line, followed by raw memory images whose layout is specific to `IMAGE_VERSION`.
+ *
+ * Resuming trusts that the stored states were searched under the present model and semantics, or it would yield a false
+ * proof. Most of this file tests that. A checkpoint of another search is refused. If an earlier version's checkpoint no
+ * longer fits the engine or the model, or changed properties cannot be judged on it, the file is set aside, and the
+ * search starts over and reports why.
  */
 import { createHash } from 'node:crypto'
 import { closeSync, existsSync, openSync, readFileSync, readSync, renameSync, rmSync, statSync } from 'node:fs'
@@ -34,8 +38,10 @@ const UNVERSIONED_RELEASE = '0.1.0 b217c539d666bbb7'
  */
 const CATALOGUE_REVISION = 3
 /**
- * The corrections that gave some clusters more steps, oldest first. The engine takes such a step without asking the model, so
- * replaying a checkpoint's queries would not show that its states lack successors. A header counts those that it includes.
+ * The bug fixes that gave some clusters more steps, oldest first. A checkpoint from before such a fix has states whose
+ * new successors were never searched. Resuming normally detects a change by repeating the engine's recorded queries to
+ * the model, but the engine takes these steps without a query. So a header records how many of these fixes its version
+ * had, and new ones must be added at the end.
  */
 const CORRECTIONS: readonly { readonly affects: (cluster: Cluster) => boolean; readonly reason: string }[] = [
   {
@@ -147,9 +153,12 @@ const imageVersionOf = ({ imageVersion, madeBy }: Header): number =>
   imageVersion ?? (madeBy === UNVERSIONED_RELEASE ? 1 : 0)
 
 /**
- * Compares two serialised searches of the same program. `properties`: only their lists of properties differ. `reductions`: so
- * do the reductions, whose default depends on the properties. `model`: the configuration has other fields, as the same command
- * can yield after an upgrade.
+ * Says how the search of a checkpoint differs from the current one, apart from the code of a simulated program.
+ *
+ * - `properties`: only their lists of properties differ.
+ * - `reductions`: so do the reductions, whose default depends on the properties.
+ * - `model`: the configuration has other fields, as the same command can yield after an upgrade.
+ * - `request`: anything else differs, so the user has asked for another search.
  */
 function compareSearches(saved: string, current: string): 'same' | 'properties' | 'reductions' | 'model' | 'request' {
   const [a, b] = [JSON.parse(saved), JSON.parse(current)] as [Record<string, unknown>, Record<string, unknown>]
@@ -291,6 +300,8 @@ function read(
       growth: value.growth,
       image: { tables, states, stored: stored / 8, log: new Int32Array(log.buffer) },
     }
+    // The engine calls this if it finds a mismatch while it restores the tables. A reason lets the search start over.
+    // `undefined` means that only an edit of the model can explain the mismatch, which is then an error.
     const setAsideAfter = (mismatch: ModelMismatch): string | undefined => {
       if (mismatch instanceof CannotRejudge)
         return setAside(`the properties or the model have changed, and ${mismatch.message}`)

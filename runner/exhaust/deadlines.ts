@@ -1,4 +1,11 @@
-/** Follows a complete search with those past its deadlines, and adds their violations and proofs to its outcome. */
+/**
+ * Continues a complete search past the clock's horizon. A model may have a deadline that lies beyond it, such as a
+ * lease that expires at tick 5 while the horizon is 3, and the search would then miss every bug that follows the
+ * expiry.
+ *
+ * `runner/deadlines/` makes the later searches, and this file merges their results into the outcome. A violation there
+ * replaces a pass, and a proof there turns a vacuous result into a pass.
+ */
 import type { ExhaustVerdict } from '../../explore/exhaustive/index.js'
 import { breaksContract } from '../check/bail.js'
 import { summariseTarget } from '../check/target-outcome.js'

@@ -1,4 +1,10 @@
-/** Withdraws the passes of a search that direct runs show not to be about the code as written. */
+/**
+ * Makes the direct runs of a target before its search, and withdraws the passes that they put in doubt.
+ *
+ * A search caches the results of handlers and merges equal values. If the user's code is impure, or can tell equal
+ * values apart, a proof is therefore not about that code. Direct runs call the code without either shortcut, and so
+ * detect that.
+ */
 import type { ExhaustVerdict } from '../../explore/exhaustive/index.js'
 import { toModel } from '../../explore/exhaustive/model/index.js'
 import { traceProperty } from '../../traces/index.js'
@@ -23,7 +29,8 @@ export async function withDirectRuns<Outcome extends ExhaustOutcome>(
   for (const property of target.properties) {
     const doubt = direct.doubts.find((each) => each.property === property.name)
     const found = verdicts.get(property.name)
-    // A run that the search has found stands.
+    // A doubt withdraws only a result that rests on the absence of a run. A violation or witness that the search found
+    // stands.
     if (doubt === undefined || found?.length !== undefined) continue
     const expectation = expected(target, property) ?? toModel(target.protocol).defaultExpectation
     verdicts.set(property.name, { ...traceProperty(property), expected: expectation, ...doubt.gap })

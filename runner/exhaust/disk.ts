@@ -1,4 +1,7 @@
-/** The spill file of a search. It is unlinked as soon as it is open, so it disappears however the process ends. */
+/**
+ * The file to which a search with `--disk` moves states when memory is full. It is unlinked as soon as it is open, so
+ * it disappears however the process ends.
+ */
 import { openSync, readSync, unlinkSync, writeSync } from 'node:fs'
 import { join } from 'node:path'
 import { type Disk, OutOfSpace } from '../../explore/exhaustive/index.js'

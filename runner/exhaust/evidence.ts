@@ -1,4 +1,7 @@
-/** What the passes of a search rest on. */
+/**
+ * Describes what the passes of a search rest on: which of them are proofs, how far those reach, and what they assume.
+ * The headline (`runner/summary/`) and the reports take this from here, so that they agree on what was proved.
+ */
 import { isLiveness, isReachability } from '../../kernel/base/property-kinds/index.js'
 import { proofConditionOf } from '../check/proof.js'
 import { limitProof } from '../deadlines/index.js'
@@ -6,12 +9,17 @@ import { type Assumption, assumptionsOf, type PassEvidence } from '../summary/in
 import type { SearchPlan } from './plan.js'
 import type { ExhaustOutcome } from './search.js'
 
+/**
+ * Whether a pass is a proof. One of liveness is, unless a limit cut behaviours short (`upTo`). Any other needs a
+ * complete search, and a `finally` also needs the probe for stalls to have covered all states, and not just a sample.
+ */
 export const isProvedBySearch = (
   { report }: ExhaustOutcome,
   property: ExhaustOutcome['properties'][number],
 ): boolean =>
   isLiveness(property) ? property.upTo === undefined : report?.end === 'complete' && property.probedStates === undefined
 
+/** What the clock's horizon and the bound on timeouts kept out of the proofs. */
 export const searchProofLimits = (outcome: ExhaustOutcome): Pick<PassEvidence, 'limits' | 'states'> =>
   limitProof({
     ...outcome,

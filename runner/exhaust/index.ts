@@ -1,4 +1,7 @@
-/** `exhaust`: its plan, its search and its result. */
+/**
+ * The command `exhaust`, which searches every reachable state of one configuration. Start at `run.ts`: `plan.ts` turns
+ * the flags into a plan, `search.ts` has a worker execute it, and `json.ts` reports the outcome.
+ */
 
 export { isProvedBySearch, searchAssumptions } from './evidence.js'
 export { type ExhaustContext, exhaustJson, memoHitRate, symbolicSearchHint } from './json.js'

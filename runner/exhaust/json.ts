@@ -1,4 +1,7 @@
-/** The JSON report of `exhaust`. Field names are a public interface. */
+/**
+ * Converts the outcome of `exhaust` into what `--json` prints and the library returns. `result.ts` documents the
+ * fields, whose names are a public interface.
+ */
 
 import { coveredSteps } from '../../explore/exhaustive/index.js'
 import { toModel } from '../../explore/exhaustive/model/index.js'
@@ -19,14 +22,17 @@ import { compareWithRecord } from './recorded-counts.js'
 import type { ExhaustOutput, StateSpaceOutput } from './result.js'
 import type { ExhaustOutcome } from './search.js'
 
+/** What the text and JSON reports need besides the outcome of the search. */
 export interface ExhaustContext {
   /** Files that traces were written to, by property. */
   readonly files: ReadonlyMap<string, string>
   readonly peakMemoryBytes: number
   readonly onlyLemmas?: OnlyLemmas | undefined
+  /** Of the further faults that the report may suggest, those under which a handler of the model throws an error. */
   readonly failingFaults?: FailingFaults | undefined
   /** A scope in which the change takes effect, if it did not in this one. */
   readonly effectiveScope?: string | undefined
+  /** The lines of the user's model that never ran. */
   readonly unreached?: LineCoverage | undefined
   /** Whether the search was interrupted, and has left a checkpoint. */
   readonly isResumable?: boolean

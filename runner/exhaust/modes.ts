@@ -1,4 +1,8 @@
-/** The searches of `exhaust`, and the options that apply in each. */
+/**
+ * Says which options of `exhaust` apply to which kind of search (`--search`). An option that a search cannot honour is
+ * refused with the reason given here, so that it is never silently ignored. `runner/options/modes.ts` enforces the
+ * table.
+ */
 import { ALL_MODES, defineModes } from '../options/modes.js'
 import { EXHAUST_OPTIONS, type ExhaustFlags } from './options.js'
 

@@ -1,4 +1,4 @@
-/** The options of `exhaust`. */
+/** Declares the options of `exhaust`. Each declaration yields the flag, its help text and the option of the library. */
 import type { Reductions } from '../../explore/exhaustive/index.js'
 import {
   LIMIT_OPTIONS,

@@ -1,4 +1,8 @@
-/** Plans an exhaustive search from the flags, with defaults from the configuration. */
+/**
+ * Turns the arguments of `exhaust` into a plan: the target, the properties to search for, and the request that a worker
+ * executes. Where the suite declares a search of the configuration, its budgets and reductions are the defaults.
+ * `check` plans its liveness searches here too, with `boundedSearchPlan`.
+ */
 
 import { resolve } from 'node:path'
 import { type Reductions, reductionsFor, type SearchLimits, type SearchOrder } from '../../explore/exhaustive/index.js'
@@ -71,6 +75,7 @@ const SCRIPT_STATES = 1_000_000
 /** Flags that make a search differ from the declared one. */
 const OVERRIDING_FLAGS = ['property', 'depth', 'states', 'faults', 'all', 'reductions', 'checkReductions'] as const
 
+/** Whether some option rules out symbolic search, so that `--search auto` must be breadth-first. */
 const needsExplicit = (flags: ExhaustFlags): boolean => inapplicableOptions(EXHAUST_MODES, 'symbolic', flags).length > 0
 
 export async function searchPlan(word: string, given: ExhaustFlags): Promise<SearchPlan> {
@@ -93,8 +98,12 @@ export async function searchPlan(word: string, given: ExhaustFlags): Promise<Sea
 }
 
 /**
- * Names the properties whose violation says nothing about the rest of the contract: lemmas, and those that the suite's author
- * permits. Recorded counts end at the first violation, and a shipped configuration may be too large to search beyond it.
+ * Names the properties whose violation does not end the search, because the user still needs to know whether the rest
+ * of the contract holds. They are the lemmas, the accepted anomalies, and the violations that the user's own suite
+ * expects.
+ *
+ * Two kinds of expected violation do end it. A search with recorded counts must stop where it stopped when they were
+ * recorded. And where a shipped suite expects the violation, the configuration may be too large to search beyond it.
  */
 async function toleratedViolations(target: Target): Promise<string[]> {
   const { suite, exhaustive } = target
@@ -107,7 +116,11 @@ async function toleratedViolations(target: Target): Promise<string[]> {
   return names
 }
 
-/** Earlier releases searched the first configuration of a variant by default, and the same command resumes their checkpoints. */
+/**
+ * Resolves the target. Without `--config`, earlier releases searched the first configuration of a variant, whereas this
+ * one chooses among the scopes of its base. If the checkpoint to resume is of the first configuration, that is
+ * searched, so that the same command still resumes it.
+ */
 async function searchedTarget(word: string, flags: ExhaustFlags): Promise<Target> {
   const target = await namedTarget(word, 'exhaust', { ...flags, exhaustive: true })
   const { resume, checkpoint, config } = flags
@@ -118,6 +131,11 @@ async function searchedTarget(word: string, flags: ExhaustFlags): Promise<Target
   return namedTarget(word, 'exhaust', { ...flags, config: first, exhaustive: true })
 }
 
+/**
+ * The properties whose `searchedIn` excludes this configuration, because they would make its search much more
+ * expensive. One that is selected by name, or must catch a planted bug, is searched anyway. So are all of them if no
+ * other is left.
+ */
 function propertiesLeftToCheck(
   { suite, config, exhaustive, properties, caughtBy }: Target,
   flags: ExhaustFlags,
@@ -137,14 +155,18 @@ async function propertiesAddedSinceCheckpoint(target: Target, flags: ExhaustFlag
   if (!flags.resume || flags.checkpoint === undefined) return []
   const { savedSearchIn } = await import('./checkpoints.js')
   const saved = savedSearchIn(flags.checkpoint)?.properties ?? []
-  // A single property is the selection of `--property`, which has to be repeated.
+  // A checkpoint with a single property was probably written with `--property`. The others are then not new, and the
+  // user has to repeat that option.
   const isSubset = saved.length > 1 && saved.every((name) => target.properties.some((each) => each.name === name))
   const added = target.properties.filter(({ name }) => !saved.includes(name))
   const isUpgrade = target.reference.file === null || added.every((each) => isShipped(predicateOf(each)))
   return isSubset && isUpgrade ? added : []
 }
 
-/** A bound on timeouts that the user gives counts every timer, unlike that of an inherited scope. */
+/**
+ * Applies the user's budgets on top of those of a declared search. In a scope that a variant inherits, its added timers
+ * do not count against the bound on timeouts (`freeTimers`). A bound that the user gives counts every timer.
+ */
 function overridden({ freeTimers, ...declared }: NonNullable<FaultBudgets>, given: FaultBudgets): FaultBudgets {
   return { ...declared, ...(freeTimers && given?.timeout === undefined && { freeTimers }), ...given }
 }
@@ -161,7 +183,8 @@ function planTargetSearch(target: Target, flags: ExhaustFlags, shown?: string): 
     request: {
       // A checkpoint identifies its search by these fields, so their order must not change.
       reductions: flags.reductions ?? reductionsFor(properties, exhaustive),
-      // Other properties may be violated earlier by a planted bug.
+      // The declared search of a planted bug goes on until the property that must catch it is violated, since the bug
+      // may violate others earlier.
       until: shown ?? (exhaustive === undefined || property !== undefined ? undefined : (caughtBy ?? undefined)),
       limits: { ...(depth === undefined ? {} : { depth }), ...(states === undefined ? {} : { states }) },
       order: flags.search === 'auto' && needsExplicit(flags) ? 'breadth-first' : flags.search,

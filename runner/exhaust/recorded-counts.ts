@@ -1,4 +1,8 @@
-/** Compares the counts of a search with those recorded for its configuration. Applies only to the declared search. */
+/**
+ * Compares the counts of a search with those that are on record for its configuration, and words the result for a
+ * report. A difference shows that the model or the engine has changed. Only the search that the suite declares is
+ * compared, since other flags give other counts.
+ */
 
 import { recordedCountsOf } from '../../explore/exhaustive/index.js'
 import { canonicalText, type Json, toJson } from '../../kernel/index.js'

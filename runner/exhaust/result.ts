@@ -1,4 +1,4 @@
-/** The result type of `exhaust`. */
+/** The public result of `exhaust`, which the library returns and `--json` prints. `json.ts` builds it. */
 
 import type { Verdict } from '../../checkers/index.js'
 import type { RemedyAdvice } from '../../explore/analyses/advice/index.js'

@@ -1,4 +1,8 @@
-/** `exhaust` of a folder or a pattern: one search per suite, each in its default configuration. */
+/**
+ * Runs `exhaust` on a folder or a pattern of files: one search for each suite, in its default configuration, and one
+ * summary of them all. An error in the search of one suite is recorded as its result, and the others are still
+ * searched.
+ */
 
 import type { Project } from '../loading/project.js'
 import { resolveProject } from '../loading/project-groups.js'

@@ -1,4 +1,12 @@
-/** The implementation of `exhaust` that the command line and the library share. */
+/**
+ * The implementation of `exhaust` that the command line and the library share.
+ *
+ * Unlike `check`, it has no ledger. The search gives each property a verdict, and the steps around it revise those.
+ * From the outside in, they are: the direct runs (`direct-runs.ts`), a new start without any property that an
+ * implementation cannot support, failed assertions (`assertions.ts`), scripts (`scripts.ts`), later horizons
+ * (`deadlines.ts`), and the search with its comparison with the base (`search.ts`). This file then withdraws vacuous
+ * passes, adds what only the report needs, and saves the traces.
+ */
 
 import type { SearchReport } from '../../explore/exhaustive/index.js'
 import { toModel } from '../../explore/exhaustive/model/index.js'
@@ -71,8 +79,8 @@ export function searchRunner(
 ): (plan: SearchPlan) => Promise<ExhaustRun> {
   const free = uniqueNamer()
   return async (plan) => {
-    // A checkpoint does not say which code the earlier part of its search reached.
     const hasRoom = (flags.memoryLimit ?? Infinity) >= LINES_MEMORY_MIN
+    // A resumed search cannot name the lines that never ran, because a checkpoint does not say which code was reached.
     const lines = flags.suggestsFaults && !flags.resume && hasRoom ? new LineWatch(pool) : undefined
     const search = (target: SearchPlan['target']) => exhaustWithAssertions(pool, { ...plan, target }, stop, onProgress)
     const effects = new EffectWatch(pool, flags.show === undefined ? [plan.target] : [])
@@ -89,6 +97,7 @@ export function searchRunner(
     const peakMemoryBytes = currentHost().memory.peak()
     const unreached = (await lines?.unreached([outcome]))?.unreached.get(outcome.target)
     const failingFaults = flags.suggestsFaults ? await failingFaultsAfter(pool, outcome, flags.faults) : undefined
+    // If the change made no difference in this scope, the report suggests one in which it does.
     const isUntested = flags.suggestsFaults && ['none', 'settings'].includes(outcome.changeEffect?.difference ?? '')
     const effectiveScope = isUntested ? await findEffectiveScope(pool, outcome.target, stop) : undefined
     const context = {
@@ -144,6 +153,7 @@ function concludeSearch(
   }
 }
 
+/** For a variant or an edited copy that has not failed, adds whether any step differed from its base's. */
 function withEffect(effects: EffectWatch, outcome: ExhaustOutcome): ExhaustOutcome {
   const { target, report, properties, interrupted, direct } = outcome
   if (report === undefined || report.error !== undefined || hasUnexpectedViolation(properties)) return outcome
@@ -151,6 +161,7 @@ function withEffect(effects: EffectWatch, outcome: ExhaustOutcome): ExhaustOutco
   return { ...outcome, ...effects.effectOf(target, { isComplete: report.end === 'complete', hasGaps }) }
 }
 
+/** For a variant or an edited copy that has not failed, adds the guarantees that it gained, and what it costs. */
 async function withChange(
   pool: WorkerPool,
   outcome: ExhaustOutcome,
@@ -166,6 +177,7 @@ async function withChange(
   return { ...outcome, ...(await measureChange(pool, { target, faults, proved }, stop)) }
 }
 
+/** Tries the further faults that the report would suggest, to learn which of them end in an error of the model. */
 async function failingFaultsAfter(
   pool: WorkerPool,
   { target, report }: ExhaustOutcome,

@@ -1,4 +1,8 @@
-/** Adds the scripts of a configuration to its exhaustive search. */
+/**
+ * Adds the scripts of a configuration to its exhaustive search. They serve two purposes. Each script gets a verdict of
+ * its own, which says whether some run follows it. And if the search stops at a limit, the run of a script may lead to
+ * states that it never reached, so guided search continues from there, and may find further violations.
+ */
 
 import type { ExhaustVerdict } from '../../explore/exhaustive/index.js'
 import { toModel } from '../../explore/exhaustive/model/index.js'
@@ -21,8 +25,8 @@ import type { ExhaustOutcome } from './search.js'
 const SEED = 1
 
 /**
- * The scripts go first, because the search may use all the time. They lead to further violations only if it ends at a limit, and
- * never add to what it proves.
+ * Follows the scripts, calls `search`, and merges the results. The scripts go first, because the search may use up the
+ * time limit. They can add violations to its outcome, but never proofs.
  */
 export async function withScripts(
   workers: Pick<ScriptContext, 'pool' | 'stop'>,
@@ -42,7 +46,10 @@ export async function withScripts(
   return followed.size === 0 ? outcome : withVerdicts(plan, outcome, followed)
 }
 
-/** The scripts of the configuration that a declared search reduces, unless that lists them in `without`. */
+/**
+ * A declared search may be a smaller version of a named configuration. Returns the scripts of that configuration which
+ * do not apply to the smaller one, so that the report can name them. Those in `without` were left out on purpose.
+ */
 export function omittedScripts(target: Target): AnyScript[] {
   const { suite, exhaustive } = target
   const applicable = applicableScripts(target)
@@ -50,7 +57,11 @@ export function omittedScripts(target: Target): AnyScript[] {
   return declared.filter((script) => !applicable.includes(script) && !exhaustive?.without?.includes(script.name))
 }
 
-/** The violations that the suite expects are left to the search itself. */
+/**
+ * The safety properties for which it is worth continuing from a script: those that should hold, or the one that must
+ * catch a planted bug, if they are not violated yet. There are none unless the search ended at its limit of states or
+ * depth, with the contract intact.
+ */
 function openProperties({ target, report, properties }: ExhaustOutcome): string[] {
   if ((report?.end !== 'states' && report?.end !== 'depth') || breaksContract(properties)) return []
   return properties.flatMap((each) => {
@@ -59,6 +70,7 @@ function openProperties({ target, report, properties }: ExhaustOutcome): string[
   })
 }
 
+/** Continues from the run of a script, and adds the violations that this finds to the outcome, with shrunk traces. */
 async function withFindings(
   context: ScriptContext,
   { scripts: budgets }: SearchPlan,
@@ -92,6 +104,7 @@ async function withFindings(
   return { ...outcome, ...summariseTarget(outcome.target, properties), properties, counterexamples }
 }
 
+/** Adds the scripts' own verdicts. The run of a script that was followed is shown only for `--show`. */
 function withVerdicts(
   { target, request }: SearchPlan,
   outcome: ExhaustOutcome,

@@ -1,4 +1,7 @@
-/** Starts the threads of a parallel search. They run no user code: the main search thread handles cache misses. */
+/**
+ * Starts the further threads of a parallel explicit search. Each runs only the WebAssembly engine, on the memory that
+ * they all share. They run no user code: a step that is not cached yet is left to the main thread of the search.
+ */
 import { Worker } from 'node:worker_threads'
 import type { SearchWorkers } from '../../explore/exhaustive/index.js'
 import { WORKERS_MAX } from '../platform/address-space.js'

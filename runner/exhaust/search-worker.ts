@@ -1,4 +1,8 @@
-/** Runs an exhaustive search in a worker, with progress reports, a memory limit and cancellation. */
+/**
+ * The worker's side of an exhaustive search; `search.ts` sends the job. It loads the model, opens the checkpoint and
+ * the file for `--disk`, and chooses the engine. While that runs, it reports progress and enforces the memory limit.
+ * Afterwards it builds the counterexamples, because the states never leave the worker.
+ */
 
 import { type Outline, outlineOf } from '../../explore/exhaustive/explicit/outline/index.js'
 import { AutomaticSearch, type SearchReport, searchOf, symbolicSearchOf } from '../../explore/exhaustive/index.js'
@@ -59,6 +63,7 @@ async function searchOnce(
   onProgress: (report: SearchReport) => void,
 ): Promise<Answers['exhaust']> {
   const { protocol, properties, options } = await loadWireTarget(target)
+  // `search` is stored in a checkpoint, and tells later whether that belongs to the same search.
   const { searchesPast: _, ...identity } = request
   const search = {
     target: protocolName(protocol),
@@ -89,13 +94,15 @@ async function searchOnce(
   let lastMemoryCheckAt = -Infinity
   let isOverMemoryLimit = false
   let handlerCalls = 0
+  // The engine calls this regularly, and stops if it returns a reason.
   const pulse = (): string | undefined => {
     const now = performance.now()
     if (now - lastProgressAt >= PROGRESS_INTERVAL_MS) {
       const progress = exhaustion.report()
       handlerCalls = progress.handlerCalls
       onProgress(progress)
-      // The other threads wait for a report, whose cost grows with the tables.
+      // The other threads stand still while a report is computed, and its cost grows with the tables. So a slow report
+      // postpones the next one.
       lastProgressAt = now + Math.min(PROGRESS_DELAY_MAX_MS, (performance.now() - now) / PROGRESS_TIME_SHARE)
     }
     if (shouldStop()) return 'stopped'
@@ -108,7 +115,7 @@ async function searchOnce(
   try {
     report = withCheckpointMismatchError(() => exhaustion.run(pulse))
   } catch (error) {
-    // It will be reported as a violation, along with the states that were judged before it.
+    // `assertions.ts` will report this as a violation, and takes the states that were judged from this last report.
     if (failedAssertionOf(error) !== undefined) onProgress(exhaustion.report())
     throw error
   }
@@ -133,7 +140,10 @@ async function searchOnce(
   }
 }
 
-/** The header of a checkpoint says whether timers were free, so that the same command still finds its checkpoint. */
+/**
+ * Leaves `freeTimers` out of the identity of a search, so that the same command still finds the checkpoint of a release
+ * that lacked it. The checkpoint's header records it separately, and a difference there restarts the search.
+ */
 function withoutFreeTimers(faults: WireTarget['faults']): WireTarget['faults'] {
   if (faults?.freeTimers === undefined) return faults
   const { freeTimers: _, ...others } = faults

@@ -1,4 +1,8 @@
-/** Runs the exhaustive search of one target on the pool. A stop yields partial results even if the model hangs. */
+/**
+ * Sends the exhaustive search of one target to a worker (`search-worker.ts`), and turns its report into a verdict for
+ * each property. The latest progress report is kept, so that a time limit or an interrupt yields a partial result even
+ * if the model hangs, and the worker never answers.
+ */
 
 import type { Verdict } from '../../checkers/index.js'
 import type { LaterSearch } from '../../explore/analyses/bounded/index.js'
@@ -94,6 +98,7 @@ export async function exhaustTarget(
   return { ...outcome, ...summariseTarget(target, properties), properties, counterexamples }
 }
 
+/** Searches the target without comparing it with its base. The liveness phase of `check` calls this too. */
 export async function searchTarget(
   pool: WorkerPool,
   plan: SearchPlan,
@@ -146,13 +151,13 @@ async function search(
   const result = await awaitJob(pool, job, stop, STOP_GRACE).catch((error: unknown) => {
     const lost = missingToolOf(error)
     if (lost === undefined) throw error
-    // A partial report would be explained as a search that is too large.
+    // The progress so far is dropped. With it, the report would blame the size of the search, and not the missing tool.
     last = undefined
     return { lost }
   })
   if ('lost' in result) return { report: last, counterexamples: new Map(), interrupted: result.lost }
   const { report } = result.answer
-  // The worker sees only the stop flag, not the reason.
+  // The worker knows only that it was told to stop. The reason, such as a time limit, is filled in here.
   const reason = stop.reason()
   const findings = report.findings.map((each) => (each.isStopped && reason ? { ...each, undecided: reason } : each))
   return {

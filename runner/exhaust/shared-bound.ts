@@ -1,6 +1,10 @@
 /**
- * Falls back to counting added timers against the bound on timeouts, where the search in which they are free does not finish. Every
- * run within the shared bound is also a run of the free search, so a violation that either finds is real.
+ * Keeps the timers that a variant adds from making its search endless.
+ *
+ * Such timers are normally *free*: they fire without spending the bound on timeouts, which was written for the base's
+ * own timers (`kernel/system/free-timers.ts`). That can make the state space too large, or infinite. If the free search
+ * does not finish, this falls back on a second search, in which all timers *share* the bound, and the report says so.
+ * Every run within the shared bound is also a run of the free search, so a violation that either finds is real.
  */
 import { hasEndlessTimer } from '../../explore/analyses/bounded/index.js'
 import type { SearchReport } from '../../explore/exhaustive/index.js'
@@ -14,7 +18,10 @@ import type { SearchRequest } from './plan.js'
 type Answer = Answers['exhaust']
 type Search = (target: WireTarget, request: SearchRequest) => Promise<Answer>
 
-/** The search with the shared bound comes first, since a limit on time or memory would leave no room for it. So it must be short. */
+/**
+ * The state limit of the search with the shared bound, when it is made in reserve. It has to come before the free
+ * search, which may use up all time or memory. It is wasted if the free search finishes, so it must be short.
+ */
 const RESERVE_STATES = 1_000_000
 
 export async function searchWithFallback(target: WireTarget, request: SearchRequest, search: Search): Promise<Answer> {
@@ -23,11 +30,12 @@ export async function searchWithFallback(target: WireTarget, request: SearchRequ
   const system = new System(protocol, options)
   if (system.freeTimers === undefined || system.cluster.budgets.timeout === Infinity) return search(target, request)
   const shared = { ...target, faults: { ...target.faults, freeTimers: 0 } }
+  // The free search is not expected to finish, so it gets only a limited number of states in which to find a violation.
   if (hasEndlessTimer(system)) {
     const free = await search(target, limitedTo(PROOF_STATES, request))
     return isCutShort(free.report) && free.report.end !== 'stop' ? combined(await search(shared, request), free) : free
   }
-  // A search with a checkpoint is meant to be continued.
+  // A search with a checkpoint needs no reserve: if it is cut short, the user will resume it.
   if (request.checkpoint !== undefined) return search(target, request)
   const reserve = await search(shared, limitedTo(RESERVE_STATES, request))
   const free = await search(target, request)
@@ -47,7 +55,7 @@ const limitedTo = (states: number, { limits, order, ...request }: SearchRequest)
 const isCutShort = ({ end, error }: SearchReport): boolean =>
   error === undefined && !['complete', 'violation', 'reached'].includes(end)
 
-/** Keeps the violations and witnesses that only the free search found. */
+/** Returns the result of the search with the shared bound, plus the runs and stalls that only the free search found. */
 function combined(shared: Answer, free: Answer): Answer {
   const findings = shared.report.findings.map((own, i) => {
     const found = [own, free.report.findings[i]!]

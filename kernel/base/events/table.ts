@@ -1,6 +1,10 @@
 /**
- * The table of events: every step, fault and recovery, described once. Other code asks the table, through `kinds.ts` and
- * `budgets.ts`, and keeps no list of its own.
+ * The table of events: everything that can happen to a cluster, with one row for each step, fault and recovery. A row
+ * says what the event acts on, which budget it spends, what ends it and how reports word it; `row.ts` explains the
+ * fields.
+ *
+ * Other code asks the table, through `kinds.ts` and `budgets.ts`, and keeps no list of its own, which a new fault would
+ * silently leave out of date.
  */
 import type { ScheduledEvent } from '../scheduled-event.js'
 import type { EventRow } from './row.js'

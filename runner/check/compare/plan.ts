@@ -1,4 +1,10 @@
-/** Plans a comparison: resolves two targets to versions of one protocol, and selects the runs. */
+/**
+ * Plans `check <target> --against <other>`. It resolves both names, makes sure that they are versions of one protocol,
+ * and chooses the configurations to compare and the number of runs in each.
+ *
+ * In this folder, `base` is always the target and `variant` the argument of `--against`, whichever was derived from
+ * which.
+ */
 import { resolve } from 'node:path'
 import { shownNames } from '../../../kernel/base/index.js'
 import { type AnyProtocol, modelKind, PROTOCOL_KIND, protocolName } from '../../../kernel/index.js'
@@ -62,7 +68,7 @@ export interface OmittedConfig {
   readonly reason: 'not-selected' | 'different'
 }
 
-/** The further configurations share the default runs of one, and each gets at least this fraction. */
+/** The configurations after the first divide the default runs among them, but each gets at least this fraction. */
 const SHARE_MIN = 1 / 20
 
 export interface SideNames {
@@ -160,9 +166,11 @@ async function variantOf({ reference, suite, protocol }: ComparedSide, word: str
   for (const file of files) {
     const suites = await suitesOf(file)
     const keys = [...suites].flatMap(([key, each]) => [key, protocolName(each.protocol), each.protocol.name])
-    // A variant and a copy keep the name of the shipped protocol, which is then the one to compare them with.
+    // A variant or a copy keeps the name of its shipped protocol. In `check mine.ts --against raft`, the name must
+    // therefore not select the target itself.
     const isOther = ([key, each]: [string, Suite]): boolean =>
       key === word || (each.protocol !== protocol && protocolName(each.protocol) === word)
+    // The file has no other protocol of this name, so the search goes on in the catalogue.
     if (file !== null && isShippedName(word) && !word.includes('/') && ![...suites].some(isOther)) continue
     const isNamed = keys.includes(word) || keys.includes(word.slice(0, Math.max(0, word.lastIndexOf('/'))))
     if (isNamed) return findSide(file, suites, word)

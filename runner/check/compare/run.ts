@@ -1,4 +1,8 @@
-/** Compares two protocols on the worker pool. The result is independent of the number of workers. */
+/**
+ * Executes `check --against`. In each configuration, workers replay random runs of each protocol on the other, until
+ * the two diverge or the runs are spent. A divergence is shrunk, and makes the verdict `invalid`. The batches are
+ * consumed in the order of their runs, so the result does not depend on the number of workers.
+ */
 
 import type { Verdict } from '../../../checkers/index.js'
 import type { Budgets } from '../../../kernel/index.js'

@@ -1,4 +1,4 @@
-/** Handles the jobs that compare two protocols. */
+/** The worker's side of `check --against`: loads both protocols, and answers the jobs that `run.ts` sends. */
 
 import { type Scheduler, schedulerNamed } from '../../../explore/index.js'
 import { DivergenceSampler, type DivergeRequest, type DivergeResult } from '../../../explore/random/sample/index.js'
@@ -40,6 +40,7 @@ declare module '../../workers/messages.js' {
 export const isCompareJob = (job: { readonly type: string }): job is CompareJob =>
   job.type === 'comparable' || job.type === 'diverge' || job.type === 'divergence'
 
+/** The sampler of the last pair, kept so that its later batches reuse the cached results of handlers. */
 let cachedDiverger: { readonly key: string; readonly diverger: DivergenceSampler } | undefined
 
 /** `shouldStop` ends shrinking with the best result so far. */

@@ -1,4 +1,11 @@
-/** Storage of the example database: `.faultline/` holds one trace file per unexpected failure. */
+/**
+ * Reads and writes the saved failures: the folder `.faultline/`, also called the database, holds one trace file (an
+ * *entry*) for each unexpected failure. The next check replays them first, so that a bug which was found once is not
+ * lost again.
+ *
+ * Several checks may use the folder at once. So a file may vanish at any time, and an entry is removed only if it still
+ * has the text that was read.
+ */
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
@@ -95,7 +102,10 @@ export function removeEntry({ file, text }: DatabaseEntry): void {
   }
 }
 
-/** An entry that cannot be rewritten must not cost the check its counterexample. */
+/**
+ * Replaces the trace of an entry. A failure to write is only a warning, so that the check still reports its
+ * counterexample.
+ */
 export function updateEntry({ file, text }: DatabaseEntry, trace: Trace): void {
   const now = formatTrace(trace)
   try {

@@ -1,4 +1,8 @@
-/** Matches entries of the example database to the targets of a check. */
+/**
+ * Finds the target of this check on which a saved failure is to be replayed. The folder `.faultline/` is shared by all
+ * checks of a project, so an entry may belong to none of the targets, and is then left alone. One that names a
+ * protocol, configuration or property which no longer exists is reported as unusable.
+ */
 
 import { basename, resolve } from 'node:path'
 import { noSuchName } from '../../../kernel/base/index.js'
@@ -98,7 +102,7 @@ function isConfigOf({ config, protocol }: Target, { trace }: DatabaseEntry): boo
   const first = Object.values(protocol.definition.configs)[0]!
   if (trace.config.name !== null) return false
   const saved = { ...(trace.config.value as Readonly<Record<string, Json>>), ...trace.config.instead }
-  // The model may have gained a field since.
+  // The model may have gained a field since the failure was saved. That is no mismatch, unless the user sets the field.
   return Object.entries(toJson({ ...first, ...config }) as Readonly<Record<string, Json>>).every(([field, value]) =>
     field in saved ? canonicalText(value) === canonicalText(saved[field]!) : !(field in config),
   )

@@ -1,4 +1,10 @@
-/** Replays saved failures on the current model, before any sampling. */
+/**
+ * Replays the saved failures on the current model before the first round of a check, so that a known bug is reported at
+ * once. It also gives each a status, by which `update.ts` keeps or removes the file.
+ *
+ * A failure that is not reproduced is not necessarily fixed. It is `kept` if this check could not have shown it, for
+ * example because its fault budgets are lower, or because a step is no longer possible.
+ */
 
 import { toModel } from '../../../explore/exhaustive/model/index.js'
 import { STOPPING_FAULTS } from '../../../kernel/base/events/index.js'
@@ -46,7 +52,8 @@ export async function rerunSaved(
   for (const entry of readEntries()) {
     const matched = await matchTarget(entry, targets)
     if ('problem' in matched) {
-      // A suite object hides the other suites of its file, to which the entry may belong.
+      // If the suite was passed as an object, the other suites of its file are not known. The entry may belong to one
+      // of them, so it stays.
       if (currentEnvironment().inMemory === undefined) setAside(entry.file, matched.problem)
     } else if (matched.target) {
       const { plan } = planned[targets.indexOf(matched.target)]!
@@ -78,6 +85,8 @@ async function rerun(
   const expectation = expectationFor(target, property) ?? (isLiveness(property) ? defaultExpectation : null)
   const isCompared = needsComparison(target, property.name)
   const isExcused = expectation !== 'holds' && !isCompared
+  // The suite now permits this violation, so the entry is obsolete. Where a property that throws would still be a
+  // failure, the run is replayed first to rule that out.
   if (isExcused && (target.caughtBy !== null || !hasStrictExpectation(target.suite, property)))
     return { ...common, status: 'expected' }
   let unproved: RerunAnswer | undefined
@@ -114,7 +123,8 @@ async function rerun(
   const limits = { ...saved.budgets, timeout: timeoutsNeeded(saved) }
   if (Object.entries(limits).some(([name, budget]) => limitOf(budget) > limitOf(budgets[name])))
     return { ...common, status: 'kept', reason: 'it was found under larger fault budgets' }
-  // A run that ended with a node down has not ended if the node may restart.
+  // The saved run may have ended with a node down for good. If this check allows more restarts, the same steps no
+  // longer end the run, so replaying them does not test the property.
   const judgesEnd = requiresProgress(property)
   const restarts = limitOf(saved.budgets.restart)
   const stops = STOPPING_FAULTS.reduce((sum, name) => sum + limitOf(saved.budgets[name]), 0)
@@ -125,7 +135,11 @@ async function rerun(
   return { ...common, status: 'kept', reason, isUnfollowed: true }
 }
 
-/** A run that is endless, or that goes on past the horizon, is recorded without the bound under which it was found. */
+/**
+ * The bound on timeouts that a check needs in order to reproduce the trace. A run that is endless, or that goes on past
+ * the horizon, is recorded without the bound under which it was found. So a lasso is taken to need at most one timeout,
+ * and any other trace without a bound as many as it spends.
+ */
 function timeoutsNeeded(trace: Trace): number {
   const { budgets, lasso, steps } = trace
   if (lasso !== undefined) return Math.min(1, limitOf(budgets.timeout))

@@ -1,4 +1,8 @@
-/** Updates the saved failures of a target. One counts as fixed only once the check has not found its violation either. */
+/**
+ * Updates the files in `.faultline/` before and after a check. A saved failure that no longer fails is removed only
+ * once the check has decided its property without finding the violation either, since an edit may merely have moved the
+ * bug to another run.
+ */
 import { dirname } from 'node:path'
 import { isAssertionsProperty } from '../../../properties/internal.js'
 import { wireTarget } from '../../loading/wire-target.js'
@@ -15,7 +19,10 @@ import { DATABASE_FOLDER, modelFileOf, removeEntry, retireEntry, updateEntry } f
 import type { Rerun } from './rerun.js'
 import { addWitnesses } from './witness-files.js'
 
-/** Rewrites the entries that still fail, since an early report names their files, and removes those that are now expected. */
+/**
+ * Removes the entries whose violation is now expected, and rewrites those that still fail with their new traces. This
+ * comes before the check, because a violation is printed, with the name of its file, while the check is still running.
+ */
 export function updateBeforeCheck(reruns: readonly Rerun[]): void {
   for (const { entry, status, trace } of reruns) {
     if (status === 'expected') removeEntry(entry)
@@ -55,13 +62,16 @@ function checkResultOf(outcome: TargetOutcome, name: string): 'violated' | 'unde
     return isTargetProved(outcome) ? 'proved' : 'passed'
   }
   if (property.verdict === 'unknown') return 'undecided'
-  // The violation may be a known anomaly of the base.
+  // A violation that is excused, such as a known anomaly of the base, is not the failure that was saved.
   if (property.verdict === 'invalid') return property.expected === 'holds' ? 'violated' : 'passed'
   const isUnconditional = proofConditionOf(target, searched?.requested.declarations) === undefined
   return isUnconditional && isPassProved(outcome, property) ? 'proved' : 'passed'
 }
 
-/** A trace in a shrunk scenario may not lead back to the declared one. Its original run is then stored as a witness. */
+/**
+ * Stores the original run of each failure whose trace has a smaller configuration or workload than the declared one.
+ * The next check replays failures in the declared scenario, where the steps of such a trace may not reproduce the bug.
+ */
 export async function storeUnshrunkRuns(
   pool: WorkerPool,
   { target, properties, ledger }: TargetOutcome,

@@ -1,6 +1,9 @@
 /**
- * Stores runs in a target's declared scenario: the witnesses of its expected results, and those behind its saved failures.
- * They are only hints, so a file that is unusable counts as empty.
+ * Reads and writes `.faultline/witnesses/`, which has one file of runs for each target. They are the runs that showed
+ * its expected results, which spare the next check a search, and the unshrunk runs of its saved failures.
+ *
+ * A stored run counts only after the current model has reproduced it. So the files are merely hints, and one that is
+ * unusable counts as empty.
  */
 import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
@@ -17,7 +20,9 @@ export type StoredWitnesses = ReadonlyMap<string, StoredRun>
 
 const VERSION = 1
 
-/** Two files or suites may check protocols of one name. */
+/**
+ * The name includes a digest of the target's origin, because two files or suites may check protocols of the same name.
+ */
 function fileOf(target: Target): string {
   const { file, suite, variant } = target.reference
   const identity = JSON.stringify([relativeTo('.', file), suite, variant, configName(target)])
@@ -34,7 +39,10 @@ export function readWitnesses(target: Target): StoredWitnesses {
   }
 }
 
-/** Keeps those of the other properties, which this check may have left out. */
+/**
+ * Adds runs to the target's file. Those of other properties stay, since this check may have selected only some
+ * properties.
+ */
 export function addWitnesses(target: Target, added: StoredWitnesses): void {
   const witnesses = [...new Map([...readWitnesses(target), ...added])]
   try {

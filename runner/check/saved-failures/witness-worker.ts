@@ -1,4 +1,8 @@
-/** The jobs that record and replay stored witnesses. */
+/**
+ * The worker's side of the stored witnesses (`witness-files.ts`). One job turns the witnesses in a ledger into runs
+ * that can be stored. The other follows stored runs on the current model, and returns a fact for each result that they
+ * still show.
+ */
 
 import {
   type Judge,
@@ -36,7 +40,7 @@ export type WitnessJob =
       readonly facts: readonly WitnessFact[]
       readonly seed: number
       readonly depth: number
-      /** Leaves out the runs whose result follows from their trace, and shrinks the others. */
+      /** Set for the runs of saved failures. A run is then left out if its trace reproduces the failure by itself. */
       readonly areTracesSaved?: true
     }
 
@@ -94,7 +98,8 @@ function recordWitness(
   if (found?.type !== 'reproduced') return undefined
   if (!areTracesSaved || !isSafety(property) || sampler.protocol.definition.runtime !== undefined)
     return toStoredRun(found.run, found.cycleStart)
-  // The fewer steps a run has, the more edits it survives.
+  // The run is shrunk within its scenario, because a short run is less likely to have a step that a later edit rules
+  // out.
   return toStoredRun(shrinkRun(found.run, (each) => judge.failsAt(each, property)).run)
 }
 
@@ -108,7 +113,10 @@ export function reproduceWitness(witness: StoredRun, property: AnyProperty, judg
   }
 }
 
-/** A stored run takes the place of the search that found it, which would have judged the other properties on it too. */
+/**
+ * Replays one stored witness. Its run is also judged on the properties that must hold: it replaces the search that once
+ * found it, and that search would have noticed if the run violated one of them.
+ */
 function factsOf(
   witness: StoredRun,
   property: AnyProperty,

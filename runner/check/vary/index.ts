@@ -1,4 +1,8 @@
-/** `check --vary`: checks generated scenarios. */
+/**
+ * `check --vary`: checks a protocol in generated scenarios, that is, with configurations, workloads and fault budgets
+ * that its author did not list. `explore/analyses/vary/` generates and checks each one; this folder is the command
+ * around that.
+ */
 export { scenarioCommand, scenarioFlags, varyJson } from './json.js'
 export { varyPlan } from './plan.js'
 export { runVary, type VaryContext, type VaryRun } from './run.js'

@@ -1,4 +1,7 @@
-/** Plans `check --vary`: which suites to vary, what is pinned, and the number of scenarios and runs. */
+/**
+ * Plans `check --vary`: the targets whose scenarios are generated, and the number of scenarios and runs. What the user
+ * gives with `--config` or `--faults` is *pinned*: every generated scenario keeps it.
+ */
 
 import type { ScenarioPins } from '../../../explore/analyses/vary/index.js'
 import { isScript } from '../../../kernel/base/property-kinds/index.js'
@@ -77,7 +80,8 @@ function varyTarget(target: Target, { property, config, faults }: CheckFlags): V
   const properties = suite.properties
     .filter(selectorFor(suite, property ?? caughtBy ?? undefined))
     .filter((each) => !isScript(each))
-  // `target.config` cannot be used: it turns fields that happen to equal a named configuration into that name.
+  // The flag is read instead of `target.config`, where fields that happen to equal a named configuration have become
+  // that name. Only the fields that the user gave are to be pinned.
   const isNamed = config !== undefined && Object.hasOwn(protocol.definition.configs, config)
   const fields =
     config === undefined || isNamed ? undefined : settingsToFields(protocol.definition.fields, JSON.parse(config))

@@ -1,4 +1,7 @@
-/** The implementation of `check --vary` that the command line, the library and the Vitest adapter share. */
+/**
+ * The implementation of `check --vary` that the command line, the library and the Vitest adapter share. It checks the
+ * scenarios of one target after another (`scenarios.ts`), saves their traces, and summarises the outcomes.
+ */
 import { EffectWatch } from '../../change/index.js'
 import { traceSaver } from '../../counterexamples/save-traces.js'
 import type { RunProgress } from '../../options/types.js'
@@ -38,7 +41,8 @@ export function runVary(
   return withinLimit(pool, words, flags, makePlan, async (plan, stop) => {
     const files = new Map<TargetOutcome, ReadonlyMap<string, string>>()
     const context = { ...checkContextOf(plan.reproduction, flags, files), plan }
-    // Saved failures are replayed per named configuration, so a generated scenario is written as a plain trace.
+    // The traces do not become saved failures. Those are replayed in the configurations of an ordinary check, and a
+    // generated scenario is not among them.
     const save = traceSaver({ ...flags, isOverview: false, database: false })
     const progress = { done: 0, total: plan.targets.length, runs: 0, steps: 0 }
     const addScenario = ({ runs, steps }: { readonly runs: number; readonly steps: number }): void => {

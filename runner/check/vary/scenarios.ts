@@ -1,4 +1,8 @@
-/** Checks the generated scenarios of one target, in order, up to the first one that fails. Independent of the pool's size. */
+/**
+ * Checks the generated scenarios of one target, up to the first that fails. That scenario is shrunk, and its violating
+ * run is handed to an ordinary check, which produces the counterexample. Results are consumed in the order of the
+ * scenarios, so the first failure is the same for any number of workers.
+ */
 
 import {
   hasFailed,
@@ -67,6 +71,7 @@ export async function varyScenarios(
   const stopped = await consumeBatches({ start, runs: plan.scenarios, window: pool.size, begin, take }, stop)
   effects?.end()
   const interrupted = results.at(-1)?.missingTool ?? stopped
+  // The expectations of these properties come from the base, and the scenarios are not compared with it.
   const unverified = target.properties.filter(
     (each) =>
       target.caughtBy === null && isInheritedByChangedCode(target.suite, each) && baseOfProperty(target.suite, each),
@@ -112,8 +117,9 @@ async function reproduce(
 }
 
 /**
- * Scenarios stay within the declared bounds. This gives each named configuration of a user's protocol its first round, and
- * looks beyond the bounds of those that it proves.
+ * Generated scenarios stay within the declared bounds, so they cannot show a bug that those hide. To look for one, this
+ * gives each named configuration of a user's protocol the first round of a check, and tries those that it proves with
+ * higher bounds (see `../beyond-bounds.ts`).
  */
 async function checkNeighbours(
   pool: WorkerPool,

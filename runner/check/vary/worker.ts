@@ -1,4 +1,8 @@
-/** Handles the jobs of `check --vary`, in a worker thread or in the calling thread. */
+/**
+ * Answers the two jobs of `check --vary`, in a worker thread or in the calling thread: checking the scenario with a
+ * given index, and shrinking one that has failed. A job carries only the seed and the index, from which the scenario is
+ * generated here.
+ */
 
 import {
   ScenarioChecker,
