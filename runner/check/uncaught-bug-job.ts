@@ -37,8 +37,7 @@ declare module '../workers/messages.js' {
 }
 
 /**
- * The job makes runs of its own, because those of the check may be few, and judge only the property that must catch the
- * bug.
+ * The job makes runs of its own. The check's runs may be few, and they judge only the property that must catch the bug.
  */
 const RUNS = 1_000
 const BATCH_RUNS = 50

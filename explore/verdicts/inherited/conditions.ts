@@ -20,7 +20,10 @@ import { wrapAllHandlers } from '../../../kernel/internal.js'
 import { KINDS } from '../../../kernel/system/index.js'
 import type { Renames } from './renames.js'
 
-/** The type of the message that a fault hits, or the role of its node. Nodes of one role stand in for each other. */
+/**
+ * What a fault hits: the type of its message, or the role of its node. The base need not lose the very same message or
+ * node, so any of that type or role will do.
+ */
 function victimOf({ messages, cluster }: System, event: number, renames?: Renames): string | undefined {
   const { of } = KINDS[kindOf(event)]!
   if (of === 'message') {

@@ -105,7 +105,7 @@ export interface SearchedFact {
   readonly view?: string | undefined
 }
 
-/** A search past the clock's horizon, some of whose states could have violated the property. */
+/** A search past the clock's horizon that found no violation, although some of its states could have had one. */
 export interface LaterFact {
   readonly type: 'later'
   readonly property: string

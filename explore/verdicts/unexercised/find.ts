@@ -37,8 +37,8 @@ export function findUnexercised(
 
 /**
  * Lists the properties that reported a state which they could not judge. A pass may rest on the random runs, while only
- * a later search met such a state. This entry lets `withoutVacuousPasses` withdraw that pass. Its severity is `info`,
- * because the verdict then shows the same message.
+ * a search met such a state. This entry lets `withoutVacuousPasses` withdraw that pass. Its severity is `info`, because
+ * the verdict then shows the same message.
  */
 const undecidedProperties = ({ activity }: ObservedActivity): Unexercised[] =>
   (activity.reservations ?? []).flatMap(({ property, undecided: message }) =>

@@ -1,4 +1,7 @@
-/** Builds the output of `check --vary --json`, and the command that reproduces a failing scenario. */
+/**
+ * Converts the outcomes of `check --vary` into what `--json` prints and the library returns. It also builds the options
+ * that reproduce a failing scenario in an ordinary check, which the text report prints as a command.
+ */
 
 import { isUnexpected } from '../../../explore/analyses/vary/index.js'
 import { DEPTH_DEFAULT, schedulerDefault } from '../../../explore/index.js'

@@ -71,7 +71,8 @@ export async function varyScenarios(
   const stopped = await consumeBatches({ start, runs: plan.scenarios, window: pool.size, begin, take }, stop)
   effects?.end()
   const interrupted = results.at(-1)?.missingTool ?? stopped
-  // The expectations of these properties come from the base, and the scenarios are not compared with it.
+  // The expectations of these properties come from the base. Scenarios are not compared with it, so they excuse nothing
+  // here.
   const unverified = target.properties.filter(
     (each) =>
       target.caughtBy === null && isInheritedByChangedCode(target.suite, each) && baseOfProperty(target.suite, each),
