@@ -1,7 +1,8 @@
 /** Checkpoints whose properties or model have changed. `releases.ts` tests the others. */
-import { existsSync } from 'node:fs'
+import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
+import { PACKAGE } from '../../runner/platform/index.js'
 import { folder, quickly } from '../cli/run.js'
 import { unpack } from './calls.js'
 import { checkpointFiles, resumeCommand } from './checkpoints.js'
@@ -51,7 +52,8 @@ test.each([
 )
 
 test('starts over after a checkpoint of an earlier build of this version that does not fit', async () => {
-  const sameVersion = (text: string) => text.replace(/"madeBy":"[^"]*"/, '"imageVersion":1,"madeBy":"0.1.0"')
+  const { version } = JSON.parse(readFileSync(PACKAGE, 'utf8'))
+  const sameVersion = (text: string) => text.replace(/"madeBy":"[^"]*"/, `"imageVersion":1,"madeBy":"${version}"`)
   const { stdout } = await resume('model-file', 'tickets.ts --reductions all', sameVersion)
   const restarted = expect.stringContaining('it was kept as previous.checkpoint')
   expect(JSON.parse(stdout)).toMatchObject({ verdict: 'valid', distinct: 3_204, resumed: { states: 0, restarted } })
