@@ -86,7 +86,7 @@ export interface Trace {
 export interface TraceLasso {
   /** The steps after this one repeat forever. If it equals the number of steps, the run stays in its last state. */
   readonly start: number
-  /** Name of the view under which the cycle closes, if not the whole state. */
+  /** Name of the abstraction under which the cycle closes, if not the whole state. */
   readonly view?: string
 }
 

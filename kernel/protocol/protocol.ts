@@ -191,7 +191,7 @@ export interface ProtocolDefinition<
    * has no expectation in them.
    */
   readonly addedConfigs?: Readonly<Record<string, object>>
-  /** Those of `configs` that are too large for a proof. A check of the whole suite spends little of its budget on searching them. */
+  /** Those of `configs` that are too large for a proof. A check of the whole suite spends little of its effort on searching them. */
   readonly sampledConfigs?: Readonly<Record<string, object>>
   /** The meaning and allowed values of each configuration field. Default: any value. */
   readonly fields?: Described

@@ -57,7 +57,7 @@ export interface MutatedConfig {
  * - `witness-lost`: a check fails, but only because a `sometimes` or an expected violation disappears, or a pass becomes vacuous.
  * - `crash`: a check fails, but only with an error in the model.
  * - `survived`: it passes the default check in every configuration.
- * - `undecided`: it passed shorter checks and the rest did not fit the budget, or a limit left a property undecided.
+ * - `undecided`: it passed shorter checks and the rest needed more effort than was left, or a limit left a property undecided.
  * - `accepted`: it survived or is undecided, and the suite gives a reason.
  * - `timed-out`: a check exceeded its time or memory limit.
  */

@@ -27,7 +27,7 @@ export interface LivenessFinding {
   readonly cutBy?: readonly string[]
   /** @internal The fair steps that may change nothing while the property is pending, so that fairness forces their other outcome. */
   readonly forcedOutcomes?: readonly string[]
-  /** Name of the view under which states were identified. */
+  /** Name of the abstraction under which states were identified. */
   readonly view?: string
 }
 
