@@ -1,6 +1,6 @@
 /**
- * Shares work among the searches of several configurations. A configuration gets work in proportion to the situations that it
- * reaches and few others do, because a bug in the handling of such a situation can show nowhere else. That share falls once its
+ * Shares work among the searches of several configurations. A configuration gets more work the more situations it
+ * reaches that few others do, because a bug in the handling of such a situation can show nowhere else. That share falls once its
  * steps repeat themselves, as they soon do in a small configuration.
  */
 import { ConfigurationSearch, type RolloutOptions, type SearchedConfiguration } from './configuration-search.js'
@@ -106,7 +106,8 @@ export class SharedSearch {
       // The start of 1 gives a turn now and then to a configuration in which no node has taken a step.
       let rarity = 1
       for (const situation of search!.situations) rarity += 1 / this.#holders.get(situation)!
-      return (rarity * (this.#freshness[index]! + FRESHNESS_MIN)) / search!.work
+      // The root keeps a configuration with an optional feature, whose situations are all its own, from starving the others.
+      return (Math.sqrt(rarity) * (this.#freshness[index]! + FRESHNESS_MIN)) / search!.work
     })
     return needs.indexOf(Math.max(...needs))
   }
