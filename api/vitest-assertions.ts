@@ -26,7 +26,7 @@ import { configName, expectedViolationReason, isShippedSuite, type Target } from
 import { flagOf, libraryCall, type OptionTable } from '../runner/options/index.js'
 import { shellCommand } from '../runner/platform/index.js'
 import { propertyStatus } from '../runner/summary/index.js'
-import { renderTrace, type Trace, type TraceCode } from '../traces/index.js'
+import { findTitle, renderTrace, type Trace, type TraceCode } from '../traces/index.js'
 import { PLAIN_RENDERING } from '../traces/render/index.js'
 
 export type SuiteSettings = CheckFlags & { readonly file?: string; readonly verbose?: boolean }
@@ -62,9 +62,10 @@ export async function assertAsExpected(
   if (status === 'skipped') return
   const because = expectedViolationReason(target, property)
   const why = because === undefined ? '' : `, but the suite expects a violation: ${because}`
-  const missed = `not ${target.caughtBy === null ? 'refuted' : 'caught'} in ${configName(target)}: '${name}' ${passText(outcome, property)}${why}`
+  const title = findTitle(target.suite.properties, name)
+  const missed = `not ${target.caughtBy === null ? 'refuted' : 'caught'} in ${configName(target)}: '${title}' ${passText(outcome, property)}${why}`
   const doubt = property.inherited === undefined ? '' : `, and ${inheritedText(property.inherited)}`
-  const message = property.reason ?? (wanted === 'invalid' ? missed : `'${name}' is violated${doubt}`)
+  const message = property.reason ?? (wanted === 'invalid' ? missed : `'${title}' is violated${doubt}`)
   atProperty(target, name, () => expect(status, message).toBe('passed'))
 }
 

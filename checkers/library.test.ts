@@ -11,6 +11,7 @@ import {
 } from './history/index.js'
 import {
   checkHistory,
+  consistency,
   explainIsolation,
   historyMatchers,
   isolation,
@@ -155,9 +156,7 @@ test('a violation by reads that are all nil names the likely slip', () => {
 
 test('the checker of a model names the anomaly', () => {
   const checker = isolation('serializable')
-  expect(checker.explain!(checker.check([...serial(), ...lostUpdate]).evidence!).at(-1)).toBe(
-    'The anomaly is lost-update.',
-  )
+  expect(checker.explain!(checker.check([...serial(), ...lostUpdate]).evidence!)[0]).toBe('The anomaly is lost update.')
 })
 
 test('a pass has a note on the results that its specification ignores', () => {
@@ -198,5 +197,31 @@ describe('a specification with one operation', () => {
       step: (_, { input }) => (input as { Code: boolean }).Code,
     } satisfies SequentialSpecification<boolean>['operations'][string]
     expect(() => check({ ...once(false), operations: { consume } })).toThrow('Go writes only exported fields')
+  })
+})
+
+describe('a wrong call names the right one', () => {
+  test.each([
+    ['linearizable', 'use linearizable(register()).check(history)'],
+    ['Sequential', 'use sequential(register()).check(history)'],
+    ['read your writes', "use consistency('read-your-writes').check(history)"],
+    ['serialisable', 'did you mean serializable?'],
+  ])('checkHistory with the level %s', (level, advice) => {
+    expect(() => checkHistory(serial(), level as never)).toThrow(advice)
+  })
+
+  test('consistency with an isolation level', () => {
+    expect(() => consistency('serializable' as never)).toThrow("use isolation('serializable')")
+  })
+
+  test('causal is a level of both kinds', () => {
+    expect(checkHistory(serial(), 'causal').verdict).toBe('valid')
+    expect(consistency('causal').check(call(0, 'read', null, null)).verdict).toBe('valid')
+  })
+
+  test('an object in place of its history', () => {
+    const view = { history: serial() } as never
+    expect(() => checkHistory(view, 'serializable')).toThrow('such as run.view.history, got an object')
+    expect(() => linearizable(register()).check(view)).toThrow('such as run.view.history, got an object')
   })
 })

@@ -1,10 +1,12 @@
 /** Maps each consistency level to its checker. */
+import { ArgumentError } from '../../kernel/base/index.js'
+import { type ConsistencyLevel, consistencyLevels, knownConsistencyLevel } from '../consistency-levels.js'
+import { isolationLevels } from '../isolation/index.js'
 import { linearizable, register, type SequentialSpecification } from '../linearizability/index.js'
 import { sequential } from '../sequential-consistency/index.js'
 import { sessionCheckers } from '../session-guarantees/index.js'
 import type { HistoryChecker } from '../verdict.js'
 import { causal } from './causal.js'
-import { type ConsistencyLevel, knownConsistencyLevel } from './levels.js'
 
 /**
  * Returns the checker of read/write histories for one level.
@@ -15,6 +17,10 @@ export function consistency(
   level: ConsistencyLevel,
   specification: SequentialSpecification = register(),
 ): HistoryChecker {
+  if (!consistencyLevels.includes(level) && isolationLevels.some((each) => each === level))
+    throw new ArgumentError(
+      `expected a consistency level of single operations, got '${level}', which is an isolation level of transactions: use isolation('${level}')`,
+    )
   const known = knownConsistencyLevel(level)
   switch (known) {
     case 'linearizable':

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
+import { consistencyLevels, impliesConsistency } from '../consistency-levels.js'
 import type { HistoryEvent as Event } from '../history/index.js'
 import { consistency } from './checker.js'
-import { consistencyLevels, impliesConsistency } from './levels.js'
 
 /** `1w3` is a write of 3 by client 1, `2r3` a read; each ends before the next begins. */
 const history = (...words: readonly string[]): Event[] =>

@@ -3,10 +3,10 @@
  * checker shares with its oracle still shows as a contradiction with another.
  */
 import { describe, expect, test } from 'vitest'
+import { consistencyLevels, impliesConsistency } from '../consistency-levels.js'
 import { specifications } from '../linearizability/index.js'
 import { historyText, operationEvents, type Scope, scopeTitle, smallHistories } from '../testing/small-transactions.js'
 import { consistency } from './checker.js'
-import { consistencyLevels, impliesConsistency } from './levels.js'
 
 const operations = (data: Scope['data'], count: number, rest: Partial<Scope> = {}): Scope => ({
   data,

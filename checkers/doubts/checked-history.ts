@@ -1,4 +1,5 @@
 /** A history as a checker is given it, together with what its reader knew. */
+import { ArgumentError, describeArgument } from '../../kernel/base/index.js'
 import { isOwnSpecification } from '../history/built-in.js'
 import { type EventView, viewOfEvents } from '../history/event-view.js'
 import type { FormatDefaults, History, RecordedHistory } from '../history/index.js'
@@ -35,6 +36,10 @@ export function checkedHistoryOf<Events extends History | EventTable>(
   events: Events,
   specification?: SequentialSpecification<unknown>,
 ): CheckedHistory<Events> {
+  if (!Array.isArray(events) && !(events instanceof EventTable))
+    throw new ArgumentError(
+      `expected a history, which is a list of events such as run.view.history, got ${describeArgument(events)}`,
+    )
   const origin = originOf(events)
   const own = specification !== undefined && isOwnSpecification(specification) ? specification : undefined
   // Comparing the events takes time, and most checks do not need it.

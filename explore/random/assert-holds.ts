@@ -8,7 +8,7 @@ import type { AnyProperty, Property } from '../../properties/index.js'
 import { recordTrace, renderTrace, traceProperty } from '../../traces/index.js'
 import { Judge } from '../judging/judge.js'
 import { explain } from '../judging/recorded.js'
-import { SCHEDULE_OPTIONS, type ScheduleOptions } from '../walks/schedules.js'
+import { type RunView, SCHEDULE_OPTIONS, type ScheduleOptions } from '../walks/schedules.js'
 
 /** Thrown when a run violates a property. The message draws the run up to the violation, and explains it. */
 export class Violation extends Error {
@@ -60,13 +60,13 @@ export function assertHolds(run: Run, property: Property<never>): void {
  * Replays a schedule: the result of `run.schedule()`, or the events of a trace file. Events that are not enabled, for
  * example because the model has changed, are skipped.
  */
-export function runOf(
-  protocol: { readonly name: string },
+export function runOf<P extends { readonly name: string }>(
+  protocol: P,
   schedule: readonly ScheduledEvent[],
   options: Omit<ScheduleOptions, 'depth' | 'scheduler'> = {},
-): Run {
+): Run<RunView<P>> {
   // It takes the options that the schedule was generated with.
   checkOptionNames('runOf', options, SCHEDULE_OPTIONS)
   for (const { type } of schedule) knownName('type of event', type, EVENT_TYPES)
-  return replayEnabled(new System(protocol as AnyProtocol, options), schedule)
+  return replayEnabled(new System(protocol as unknown as AnyProtocol, options), schedule) as Run<RunView<P>>
 }

@@ -11,9 +11,11 @@ import { NETWORK_BIT, type State, slotBit } from '../system/layout.js'
 import type { System } from '../system/system.js'
 import { rememberSecretsOfProtocol } from '../user-code/source/secrets.js'
 import { systemKind } from './model-kind.js'
+import { viewOf } from './view.js'
 
-/** `states` has one entry more than `choices`; `choices[i]` leads from `states[i]` to `states[i + 1]`. */
-export class Run {
+/** A run of a protocol. `View` is the type of its `view`, as in `Run<ViewOf<typeof protocol>>`. */
+export class Run<View = unknown> {
+  /** It has one entry more than `choices`; `choices[i]` leads from `states[i]` to `states[i + 1]`. */
   readonly states: State[]
   readonly choices: ChosenEvent[] = []
   /** The reaction id of each choice; -1 for an event that runs no handler. */
@@ -38,6 +40,11 @@ export class Run {
 
   get last(): State {
     return this.states[this.states.length - 1]!
+  }
+
+  /** The last state, as properties receive it. For the state after step `n`, use `run.prefix(n).view`. */
+  get view(): View {
+    return viewOf(this.system, this.last) as View
   }
 
   /** Takes one enabled choice. A thrown `ModelError` carries the schedule that led to it. */
@@ -72,8 +79,8 @@ export class Run {
   }
 
   /** Returns a new run with the first `length` steps. */
-  prefix(length: number): Run {
-    const run = new Run(this.system)
+  prefix(length: number): Run<View> {
+    const run = new Run<View>(this.system)
     for (let i = 0; i < length && i < this.length; i++) {
       run.choices.push(this.choices[i]!)
       run.reactions.push(this.reactions[i]!)

@@ -15,7 +15,6 @@ import { CONFIG, HISTORY, IDS, IN_FLIGHT, NODES, OBSERVERS as OBSERVER_TABLE, ro
 import { VIEW_CONTEXT, VIEW_SOURCE } from '../vocabulary/runtime.js'
 import { implementationOf } from './implementation.js'
 import { modelKind } from './model-kind.js'
-import type { Run } from './run.js'
 
 /** @internal The system behind the view of a simulation. */
 export interface ViewSource {
@@ -34,6 +33,12 @@ const NONE = -1
 interface Cursor {
   state: State
   onRead: (slot: number) => void
+}
+
+/** The states of a run, and the slots that each of its steps changed. */
+interface StatesOfRun {
+  readonly states: readonly State[]
+  readonly changes: readonly number[]
 }
 
 /** Returns the view of `state`. `onRead` receives each slot that is read (see `Cursor`). */
@@ -192,7 +197,7 @@ export class Memoised<T> {
   /**
    * Returns the index of the first state whose result is wanted, or -1. Skips steps that changed no slot that was read.
    */
-  firstIndex({ states, changes }: Pick<Run, 'states' | 'changes'>, isWanted: (answer: T) => boolean): number {
+  firstIndex({ states, changes }: StatesOfRun, isWanted: (answer: T) => boolean): number {
     let unwanted = NONE
     for (let i = 0; i < states.length; i++) {
       if (i > 0 && (changes[i - 1]! & this.#lastBits) === 0) continue

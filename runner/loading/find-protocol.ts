@@ -3,7 +3,7 @@ import { relative } from 'node:path'
 import { type AnyProtocol, protocolName } from '../../kernel/index.js'
 import type { Suite } from '../../properties/index.js'
 import { UsageError, unknownName } from '../platform/errors.js'
-import { unknownShippedProtocol } from './usual-names.js'
+import { unknownShippedProtocol } from './unknown-protocol.js'
 
 /** Identifies a protocol across threads: by name in the catalogue, or by export name in a file. */
 export interface ProtocolReference {
@@ -37,7 +37,7 @@ export function findByName(word: string, suites: ReadonlyMap<string, Suite>, fil
   // Throws an error that lists the protocol's variants.
   if (slash > 0 && owner) protocolIn(suites, { file, suite: owner[0], variant: word.slice(slash + 1) })
   const nameOf = ({ names }: (typeof all)[number]) => names[0]!
-  if (file === null) throw unknownShippedProtocol(word, all.map(nameOf))
+  if (file === null) throw unknownShippedProtocol(word, all.map(nameOf), [...suites.values()])
   throw unknownName('protocol', word, all.map(nameOf), { listedBy: `faultline list ${relative('.', file)}` })
 }
 

@@ -34,5 +34,6 @@ export {
   type Target,
   type TargetGroup,
 } from './targets.js'
-export { protocolUsuallyCalled, unknownShippedProtocol } from './usual-names.js'
+export { unknownShippedProtocol } from './unknown-protocol.js'
+export { protocolUsuallyCalled } from './usual-names.js'
 export type { WireTarget } from './wire-target.js'

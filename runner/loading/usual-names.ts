@@ -1,6 +1,4 @@
 /** What people call the main families and their best-known relatives. Each name stands for one protocol. */
-import { findTypo } from '../../kernel/base/index.js'
-import { UsageError, unknownName } from '../platform/errors.js'
 
 /**
  * A name belongs here only if the protocol's first configuration is what it promises. `abd` does not: the first
@@ -30,14 +28,3 @@ export const protocolUsuallyCalled = (name: string): string | undefined =>
 /** Turns `2PC/impatient-participant` into `two-phase-commit/impatient-participant`, and leaves other words as they are. */
 export const withCatalogueName = (word: string): string =>
   word.replace(/^[^/]+/, (name) => protocolUsuallyCalled(name) ?? name)
-
-/** The error for a name that the catalogue lacks. Unless it is a misspelling, a family's name in it decides, as in `saga-pattern`. */
-export function unknownShippedProtocol(name: string, known: readonly string[]): UsageError {
-  const isMisspelt = findTypo(name, known) !== undefined
-  const family = name
-    .split(/[\s_-]/)
-    .map(protocolUsuallyCalled)
-    .find(Boolean)
-  if (isMisspelt || family === undefined) return unknownName('protocol', name, known, { listedBy: 'faultline list' })
-  return new UsageError(`no protocol '${name}': did you mean ${family}? (faultline list shows all)`)
-}

@@ -101,7 +101,9 @@ export class Declarations {
       const [needed, given] = isInput ? [now.required, old.required] : [old.required, now.required]
       // An object where there was none, as in `string | { name }`, requires nothing of earlier programs.
       const hadMembers = Object.keys(old.edges).some((label) => label.startsWith('.'))
-      for (const label of hadMembers ? needed : [])
+      // No program can write a value of a class with private fields, so a new member of one requires nothing either.
+      const isNominalInput = isInput && types.length > 0 && types.every(this.#hasPrivateFields)
+      for (const label of hadMembers && !isNominalInput ? needed : [])
         if (!given.includes(label) && now.edges.has(label))
           found.push(`${path}${label} is now ${isInput ? 'required' : 'optional'}`)
       for (const [label, next] of Object.entries(old.edges)) {
@@ -189,6 +191,9 @@ export class Declarations {
       required: (requirements[0] ?? []).filter((label) => all.every((each) => each.includes(label))),
     }
   }
+
+  #hasPrivateFields = (type: Api): boolean =>
+    this.#checker.getPropertiesOfType(type).some(({ name }: Api) => /^(#|__#)/.test(name))
 
   #isPrivate = ({ valueDeclaration }: Api): boolean =>
     valueDeclaration !== undefined &&

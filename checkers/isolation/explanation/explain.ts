@@ -42,10 +42,12 @@ export function explainWithTransactions(evidence: IsolationEvidence, naming: Nam
 
 /** Like `explainWithTransactions`, for output that has no heading with the name of the anomaly. */
 export function explainWithAnomaly(evidence: IsolationEvidence, naming: Naming = {}): readonly string[] {
-  const { anomaly, notes = [] } = evidence
-  const name = anomaly === undefined ? [] : [`The anomaly is ${anomaly}.`]
-  return explainWithTransactions({ ...evidence, notes: [...name, ...notes] }, naming)
+  const name = evidence.anomaly === undefined ? [] : [`The anomaly is ${inWords(evidence.anomaly)}.`]
+  return [...name, ...explainWithTransactions(evidence, naming)]
 }
+
+/** Turns `write-skew` into `write skew`. Adya's names, such as `G-single`, have their hyphens in prose too. */
+const inWords = (anomaly: string): string => (anomaly.startsWith('G') ? anomaly : anomaly.replaceAll('-', ' '))
 
 function contradictionLines(
   contradiction: Contradiction,

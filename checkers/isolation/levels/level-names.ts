@@ -6,6 +6,7 @@
  * full version order.
  */
 import { ArgumentError, knownName, normalizeName } from '../../../kernel/base/index.js'
+import { consistencyLevels } from '../../consistency-levels.js'
 
 /** All levels, each listed after the levels it implies. */
 export const isolationLevels = [
@@ -135,11 +136,22 @@ export function levelsNear(
 export function knownLevel(given: unknown): IsolationLevel {
   return knownName('isolation level', given, isolationLevels, (name) => {
     const near = levelsNear(name)
-    if (near === undefined) return levelNamed(name)
+    if (near === undefined) return levelNamed(name) ?? refuseConsistencyLevel(name)
     throw new ArgumentError(
       `expected an isolation level that is judged, got ${name}, which lies between ${near.weaker} and ${near.stronger}: check one of these`,
     )
   })
+}
+
+/** The nearest isolation level would be wrong advice for such a name: `linearizable` is nearest to `serializable`. */
+function refuseConsistencyLevel(name: string): undefined {
+  const level = consistencyLevels.find((each) => each === normalizeName(name))
+  if (level === undefined) return undefined
+  const checker =
+    level === 'linearizable' || level === 'sequential' ? `${level}(register())` : `consistency('${level}')`
+  throw new ArgumentError(
+    `expected an isolation level of transactions, got '${name}', which is a consistency level of single operations: use ${checker}.check(history)`,
+  )
 }
 
 /** Resolves Elle's anomaly names, including the suffixes `-item`, `-process` and `-realtime`. */

@@ -130,7 +130,7 @@ export const snapshotIsolationSuite = catalogueSuite(
         variant: model.lastCommitterWins,
         caughtBy: firstCommitterWins.name,
         config: 'counter',
-        about: 'two transactions update a key that both have read, and both commit, so the first update is lost (P4)',
+        about: 'two transactions update a key that both have read, and both commit, which is a lost update (P4)',
         fix: 'abort a transaction if a key that it writes was committed after its snapshot: the first committer wins',
         exhaustive: { counter: {} },
       },
@@ -138,7 +138,8 @@ export const snapshotIsolationSuite = catalogueSuite(
         variant: model.readsCommitted,
         caughtBy: oneSnapshot.name,
         config: 'transfer',
-        about: 'each read sees the latest committed data, so a sum over accounts includes half of a transfer (A5A)',
+        about:
+          'each read sees the latest committed data, so a sum over accounts includes half of a transfer, which is read skew (A5A)',
         fix: 'serve all reads of a transaction from one snapshot',
         exhaustive: { transfer: {} },
       },
@@ -172,7 +173,7 @@ export const snapshotIsolationSuite = catalogueSuite(
         caughtBy: 'serializable',
         config: 'serializable-double-booking',
         about:
-          'conflicts are tracked only on the rows that a range read returned, so two transactions find a range empty and both insert into it',
+          'conflicts are tracked only on the rows that a range read returned, so two transactions find a range empty and both insert a phantom into it (P3)',
         fix: 'track the whole range that was read, including the keys without a row, as gap locks and predicate locks do',
         exhaustive: { 'serializable-double-booking': {} },
       },

@@ -6,8 +6,8 @@
  * convergence); Terry et al., "Session guarantees for weakly consistent replicated data" (1994); Viotti & Vukolić,
  * "Consistency in non-transactional distributed storage systems" (2016), for the hierarchy.
  */
-import { knownName, normalizeName } from '../../kernel/base/index.js'
-import type { SessionGuarantee } from '../session-guarantees/index.js'
+import { knownName, normalizeName } from '../kernel/base/index.js'
+import type { SessionGuarantee } from './session-guarantees/index.js'
 
 /** All levels, each listed after the levels it implies. */
 export const consistencyLevels = [
