@@ -5,7 +5,7 @@
 
 import type { TestName } from './vitest-names.js'
 
-/** A `describe` block. `suite` is the block around it. */
+/** A `describe` block. `suite` is the block around it, which the first releases of Vitest 3.0 set only later. */
 export interface Block {
   readonly name: string
   readonly suite?: Block | undefined

@@ -49,27 +49,27 @@ test('fast-check: the property fails as the page shows, and the other examples p
   timeout: LONG.testMs,
 }, async () => {
   const cwd = project(FAST_CHECK)
-  const ended = await vitest(cwd, './counting.test', './replay')
+  const ended = await vitest(cwd, './counting.test', './history', './replay')
   expect(ended.code).toBe(1)
   const shown = blocks(FAST_CHECK, 'text').map((text) => text.trimEnd())
   expect(shown).toHaveLength(2)
   for (const text of shown) expect(`${ended.stdout}${ended.stderr}`).toContain(text)
   expect(ended.stdout).toMatch(/❯ counting\.test\.ts/)
-  expect(ended.stdout).toMatch(/Tests +1 failed \| 1 passed/)
+  expect(ended.stdout).toMatch(/Tests +2 failed \| 2 passed/)
 })
 
-test('vitest: a suite passes, and a failing one prints the command that the page shows', {
+test('vitest: the tests have the names that the page shows, and a failing one prints its command', {
   tags: ['long'],
   timeout: LONG.testMs,
 }, async () => {
   const cwd = project(VITEST)
-  const { stdout, stderr } = await vitest(cwd, './suite', './told')
-  expect(stdout).toMatch(/Test Files +1 failed \| 1 passed/)
-  expect(stdout).toMatch(/❯ told\.test\.ts/)
-  const command = /^again: .*$/m.exec(`${stdout}${stderr}`)?.[0]
-  const shown = blocks(VITEST, 'text')[0]!.trim()
-  const general = (line: string | undefined) => line?.replace(/--path \d+/, '--path n')
-  expect(general(command)).toBe(general(shown)!.replace('model.ts', 'told.ts'))
+  const { stdout, stderr } = await vitest(cwd, './suite', './told', '--reporter=verbose')
+  const [names, shown] = blocks(VITEST, 'text').map((text) => text.trim())
+  for (const name of names!.split('\n')) expect(stdout).toContain(`✓ suite.test.ts > ${name}`)
+  expect(stdout).toMatch(/Tests +2 failed \| 8 passed/)
+  const general = (line: string) => line.replace(/--path \d+/, '--path n')
+  const commands = `${stdout}${stderr}`.match(/^again: .*$/gm)!.map(general)
+  expect(new Set(commands)).toEqual(new Set([general(shown!), general(shown!).replace('counter.ts', 'told.ts')]))
 })
 
 /** Applies the edits of a page and runs its commands, in order. */

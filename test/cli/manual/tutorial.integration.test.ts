@@ -103,7 +103,7 @@ test('the page of the tutorial shows the copy in flight', async () => {
 
 for (const [page, outputCount] of [
   ['docs/start/tutorial.md', 5],
-  ['README.md', 3],
+  ['README.md', 4],
 ] as const)
   test(`every command of ${page} runs, and prints what the page shows`, {
     timeout: 3 * LONG.testMs,
