@@ -30,7 +30,10 @@ async function testsUnder(...filter: string[]): Promise<string[]> {
   return tests.map(({ status, title }) => `${status} ${title}`)
 }
 
-test('a test has the title that reports show, and a sometimes is reachable', { timeout: LONG.testMs }, async () => {
+test('a test has the title that reports show, and a sometimes is reachable', {
+  tags: ['long'],
+  timeout: LONG.testMs,
+}, async () => {
   expect(await testsUnder()).toEqual([
     "passed reliable: 'no count exceeds two' holds",
     "passed reliable: 'a server counts two' is reachable",
