@@ -82,7 +82,7 @@ export const CHECK_OPTIONS = {
   ...inGroup('Effort', {
     ...SAMPLING_OPTIONS,
     /** End a configuration after 100 runs, 2,000 states and 2,000 guided steps, unless its result would be `unknown`. */
-    quick: option(boolean, 'for the edit loop: small budgets, unless the result would be unknown', {
+    quick: option(boolean, 'for the edit loop: little work, unless the result would be unknown', {
       conflicts: { thorough: true, fuzz: true },
       see: 'searching/how-check-searches.md#a-quick-check',
     }),

@@ -29,7 +29,7 @@ export interface CheckOutput {
   readonly warnings?: readonly ModelWarning[]
   /** Which of the two fields above determines the exit code of the command. */
   readonly exitCodeBy: 'verdict' | 'expectation'
-  /** Present if the check had the budgets of `quick`. */
+  /** Present if the check had the limits of `quick`. */
   readonly quick?: true
   /** One entry per configuration and per planted bug. */
   readonly targets: readonly TargetOutput[]
@@ -155,7 +155,7 @@ export interface CheckedProperty extends PropertyVerdict {
   readonly guided?: GuidedOrigin
   /** The bounds of a valid liveness property. Absent if it holds on every fair behaviour. */
   readonly upTo?: string
-  /** The view by which the liveness search compared states. */
+  /** The abstraction by which the liveness search compared states. */
   readonly view?: string
 }
 

@@ -31,7 +31,7 @@ export interface ExhaustVerdict extends Omit<PropertyVerdict, 'run'> {
   readonly upTo?: string
   /** For a valid `finally`: the number of states from which progress was checked, if these are only a sample. */
   readonly probedStates?: number
-  /** Name of the view under which states were identified in the cycle search. */
+  /** Name of the abstraction under which states were identified in the cycle search. */
   readonly view?: string
 }
 

@@ -58,7 +58,7 @@ const OUTCOMES_PER_UNIT = 8
 /** The length of a short rollout. It goes on for at least half as many steps after it last reached something new. */
 const ROLLOUT_STEPS = 16
 /** The share of the work in rollouts that go on to the end. `finally` needs quiescence, and a history needs its last operations. */
-const LONG_ROLLOUT_SHARE = Number(process.env.LS ?? 0.25)
+const LONG_ROLLOUT_SHARE = 0.25
 /** See `Corpus.select`. Phases spend the budgets of faults quickly, so a state with much of them left is strongly preferred. */
 const BUDGET_EXPONENT = 4
 /** A probe costs several rollouts, and a stall usually shows in many runs, so only this many rollouts are probed. */
