@@ -63,8 +63,11 @@ interface DeclaredWork {
   readonly verdicts: readonly PropertyVerdict[]
   /** The search with the declared horizon. `deadlines` is present if it is complete. */
   readonly search: { readonly states: number; readonly deadlines?: readonly number[] | undefined }
-  /** Its own limits, which no later search exceeds. */
-  readonly limits: { readonly states: number; readonly runs: number }
+  /**
+   * Its own limits, which no later search exceeds. `share` scales the work, except for the states that may be needed to extend a proof.
+   * Default: 1.
+   */
+  readonly limits: { readonly states: number; readonly runs: number; readonly share?: number | undefined }
   readonly seed: number
 }
 
@@ -85,14 +88,15 @@ export async function runPastDeadlines(
   if (properties.length === 0 || deadlines?.length === 0 || stop.reason() !== undefined) return undefined
   // It is the shipped protocol under another name.
   if (isUntouchedCopy(target.suite, target.reference.file)) return undefined
+  const { share = 1 } = limits
   const wanted = Math.max(
-    STATES.min * workloadsOf(target),
+    Math.ceil(Math.min(STATES.min * workloadsOf(target), limits.states) * share),
     deadlines === undefined ? 0 : STATES.perProvedState * states,
   )
   const request = {
     deadlines,
     states: Math.min(wanted, STATES.max, limits.states),
-    steps: Math.min(STEPS.max, STEPS.perRun * limits.runs),
+    steps: Math.ceil(Math.min(STEPS.max, STEPS.perRun * limits.runs) * share),
     seed,
     searchesPast: properties.flatMap((each) => (each.lemma || expected(target, each) !== 'holds' ? each.name : [])),
   }

@@ -23,7 +23,9 @@ export const compareInherited: CheckPhase = {
     // A comparison costs more than the few runs of a probe round, so it waits until the other configurations have had theirs.
     if (names.length === 0 || (state.round.isProbe && !state.isClosing)) return
     const isFull = state.isClosing && plan.quick === undefined && !breaksContract(state.assessment().properties)
-    const effort = COMPARISON_EFFORTS[isFull ? 'full' : 'quick']
+    const { runs, suspects } = COMPARISON_EFFORTS[isFull ? 'full' : 'quick']
+    // Most of the cost is in shrinking the suspects and searching the base for them, so those are what a suite shares.
+    const effort = { runs, suspects: Math.ceil(suspects * (plan.quickShare ?? 1)) }
     const findings = names.flatMap((name) => {
       const { witness, comparison } = ledger.about(name)
       const isDue = comparison === undefined || (comparison.status !== 'lapsed' && comparison.runs < effort.runs)

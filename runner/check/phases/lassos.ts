@@ -55,7 +55,7 @@ const witnessOf = (property: string, run: number): LedgerFact => ({
 async function continueRuns(state: CheckState): Promise<void> {
   const { target, ledger, evidence, round } = state
   const { pool, stop } = state.inputs
-  const { seed, start, depth } = round
+  const { seed, start, depth, quickShare = 1 } = round
   const properties = openLiveness(state)
   const done = memoryOf(state).offeredRuns
   // Among shards, only the one with the first runs continues any; a single run that `--path` selects is continued
@@ -67,7 +67,7 @@ async function continueRuns(state: CheckState): Promise<void> {
   // A planted bug there gets the usual share of the runs that were actually made.
   const runs =
     round.stepsMax === undefined ? round.runs : target.caughtBy === null ? 0 : done + Math.max(1, state.runs.runs)
-  const dueAfter = (count: number): number => Math.min(CONTINUATIONS_MAX, Math.ceil(count / RUNS_PER_CONTINUATION))
+  const dueAfter = (count: number): number => Math.min(CONTINUATIONS_MAX, Math.ceil((count * quickShare) / RUNS_PER_CONTINUATION))
   const continuations = Math.max(0, dueAfter(runs) - dueAfter(done))
   // Runs cannot show that an expected violation is absent.
   const untested = target.notSampled!.flatMap((each) =>
