@@ -119,7 +119,8 @@ const needsAttention = ({ status, asExpected }: TargetSummary): boolean => statu
 
 function effortText(outcomes: readonly TargetOutcome[], { seed, scheduler, runs, depth }: CheckContext): string {
   const steps = outcomes.reduce((sum, outcome) => sum + outcome.steps, 0)
-  return `${count(steps, 'step')} in random runs: up to ${count(runs, 'run')} of each configuration, of at most ${count(depth, 'step')}; seed ${seed}, scheduler ${scheduler}.`
+  const deepest = Math.max(depth, ...outcomes.map((outcome) => outcome.depth ?? depth))
+  return `${count(steps, 'step')} in random runs: up to ${count(runs, 'run')} of each configuration, of at most ${count(deepest, 'step')}; seed ${seed}, scheduler ${scheduler}.`
 }
 
 /** Lists what kept the check from passing, and the results that the suite does not expect. */

@@ -55,7 +55,7 @@ export function targetExtent(outcome: TargetOutcome, context: ReportContext, sty
     ...livenessGaps(livenessCutsOf(outcome)),
     ...(cutOff === 0
       ? []
-      : [`the ends of ${count(cutOff, 'run')} that reached the limit of ${count(context.depth, 'step')} (--depth)`]),
+      : [`the ends of ${count(cutOff, 'run')} that reached the limit of ${count(outcome.depth ?? context.depth, 'step')} (--depth)`]),
   ]
   const neverRan = isVerbose()
     ? neverRanLine(outcome.target, [], context.unreached?.get(outcome.target), style)
@@ -92,7 +92,7 @@ export function filesExtent(
   if (configs.length === 0 || outcomes.some(({ properties }) => properties.some(isSkippedByBail))) return undefined
   const finished = configs.filter((each) => !isStopped(each)).length
   const runs = configs.reduce((sum, each) => sum + each.runs, 0)
-  const effort = `${finished === configs.length ? '' : `${finished} of `}${count(configs.length, 'configuration')}${runs === 0 ? '' : `, ${count(runs, 'run')} in all`} (${settingsText(context)})`
+  const effort = `${finished === configs.length ? '' : `${finished} of `}${count(configs.length, 'configuration')}${runs === 0 ? '' : `, ${count(runs, 'run')} in all`} (${settingsText(context, configs)})`
   const suites = [...new Set(configs.map(({ target }) => target.suite))]
   const ofSuites = isOverview ? [] : suites.map((suite) => configs.filter(({ target }) => target.suite === suite))
   const forEachSuite = (textsOf: (own: readonly TargetOutcome[]) => readonly string[]): string[] =>
@@ -167,18 +167,22 @@ function effortText(outcome: TargetOutcome, context: CheckContext): string {
     ...(guided?.steps ? [count(guided.steps, 'guided step')] : []),
   ]
   return [
-    ...seeded.map((text, i) => (i === 0 ? `${text} (${settingsText(context)})` : text)),
+    ...seeded.map((text, i) => (i === 0 ? `${text} (${settingsText(context, [outcome])})` : text)),
     ...(states ? [states] : []),
     ...laterStatesText(outcome.laterSearches),
   ].join(', ')
 }
 
-const settingsText = ({ seed, scheduler, depth }: CheckContext): string =>
-  [
+function settingsText({ seed, scheduler, depth }: CheckContext, outcomes: readonly TargetOutcome[]): string {
+  // A configuration with a long workload has a depth of its own.
+  const depths = new Set(outcomes.map((each) => each.depth ?? depth))
+  const deepest = Math.max(...depths)
+  return [
     `seed ${seed}`,
     ...(isVerbose() || scheduler !== schedulerDefault.name ? [`scheduler ${scheduler}`] : []),
-    ...(isVerbose() || depth !== DEPTH_DEFAULT ? [`depth ${depth}`] : []),
+    ...(isVerbose() || deepest !== DEPTH_DEFAULT ? [`depth ${depths.size > 1 ? 'up to ' : ''}${deepest}`] : []),
   ].join(', ')
+}
 
 function scopeOf(outcomes: readonly TargetOutcome[]): string[] {
   const settings = outcomes.map((each) => ({ target: each.target, budgets: coveredBudgets(each.budgets, each) }))

@@ -60,8 +60,8 @@ const commandJson = (command: string | undefined): { readonly command?: string }
 const STRONGEST_LEVEL_FIELDS = { isolation: 'strongestIsolation', consistency: 'strongestConsistency' } as const
 
 function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput {
-  const { seed, depth, scheduler } = context
-  const { target, properties } = outcome
+  const { seed, scheduler } = context
+  const { target, properties, depth = context.depth } = outcome
   const counterexampleOf = (name: string) => counterexampleJson(outcome, name, context)
   const ranked = breaksContract(properties) ? properties.toSorted(contractFirst) : properties
   // For a planted bug, prefer the property that must catch it.
@@ -116,7 +116,7 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
       const { guided } = property
       return {
         ...property,
-        ...(guided && { guided: { ...guided, ...commandJson(guidedCommand(target, property.name, guided, context)) } }),
+        ...(guided && { guided: { ...guided, ...commandJson(guidedCommand(outcome, property.name, guided, context)) } }),
         ...(because === undefined ? {} : { because }),
         ...(found === undefined ? {} : { counterexample: found }),
         ...adviceJson(outcome, property.name),

@@ -44,7 +44,7 @@ export const SAMPLING_OPTIONS = inGroup('Effort', {
     see: 'searching/how-check-searches.md#rounds',
   }),
   ...SEED_OPTION,
-  depth: option(integer(1, 1e6), 'maximum steps per run', { defaultText: 200 }),
+  depth: option(integer(1, 1e6), 'maximum steps per run', { defaultText: '200, or more for a long workload' }),
   /**
    * Maximum states of each search: for violations that the runs missed, for liveness, and for a shorter counterexample.
    * 0 disables them, which leaves liveness `unknown`. Default: 200,000.

@@ -46,7 +46,7 @@ export async function witnessesOf(
     return properties.flatMap((property) => {
       const { name, verdict, run } = property
       if (isScript(property) || (run === undefined && verdict !== 'valid') || !isWanted(outcome, property)) return []
-      const request = { seed, depth, property: name }
+      const request = { seed, depth: outcome.depth ?? depth, property: name }
       const job: Job & { readonly type: 'witness' | 'counterexample' } =
         verdict === 'valid'
           ? { type: 'witness', target: wire, request: { ...request, run } }

@@ -53,7 +53,7 @@ export interface RolloutOptions {
 
 /** A step is one unit of work, and a call of a handler whose result was not yet cached is this many more. */
 const CALL_WORK = 3
-/** A wide call costs about as much for this many of its outcomes as a step does. */
+/** A wide call counts one more unit for this many of its outcomes. */
 const OUTCOMES_PER_UNIT = 8
 /** The length of a short rollout. It goes on for at least half as many steps after it last reached something new. */
 const ROLLOUT_STEPS = 16

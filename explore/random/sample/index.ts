@@ -1,2 +1,3 @@
 /** Random runs. */
+export { type Deepening, type DeepeningRequest, deepen } from './deepen.js'
 export { DivergenceSampler, type DivergeRequest, type DivergeResult } from './diverge.js'

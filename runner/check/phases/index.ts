@@ -12,6 +12,7 @@ import type { CheckPhase } from '../check-state.js'
 import { traceFailedAssertion } from './assertion.js'
 import { besideBoundedSearch } from './bounded.js'
 import { searchLaterHorizons } from './deadlines.js'
+import { deepenRuns } from './depth.js'
 import { addDirectDoubts, finishDirectRuns, startDirectRuns } from './direct.js'
 import { confirmFirstFindings } from './first-findings.js'
 import { guideSafety } from './guided.js'
@@ -46,7 +47,7 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
   const shrink = shrinkFindings(isShrunk)
   const show = [shrink, reportViolations]
   return {
-    opening: [startDirectRuns, addSavedFailures, confirmFirstFindings, ...show, compareInherited, reportViolations, replayWitnesses],
+    opening: [startDirectRuns, addSavedFailures, confirmFirstFindings, ...show, deepenRuns, compareInherited, reportViolations, replayWitnesses],
     round: [
       sampleRuns,
       addStoredViolations,

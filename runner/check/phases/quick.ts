@@ -3,7 +3,7 @@
  * once it has that.
  *
  * It reads the assessment so far. It adds nothing to the ledger, but takes the runs with late messages and the guided
- * steps out of `state.round`. It is the only phase that changes the budgets.
+ * steps out of `state.round`.
  *
  * It follows the runs and the bounded search, which may have found the missing result, and precedes the phases whose
  * budgets it removes.

@@ -74,8 +74,8 @@ function checkResultOf(outcome: TargetOutcome, name: string): 'violated' | 'unde
  */
 export async function storeUnshrunkRuns(
   pool: WorkerPool,
-  { target, properties, ledger }: TargetOutcome,
-  { seed, depth, faults, scheduler }: SamplingPlan,
+  { target, properties, ledger, depth: deepened }: TargetOutcome,
+  { seed, depth: planned, faults, scheduler }: SamplingPlan,
   stop: Stop,
 ): Promise<void> {
   const facts = properties
@@ -84,6 +84,7 @@ export async function storeUnshrunkRuns(
     .filter(({ trace }) => trace?.workload !== undefined || trace?.config.instead !== undefined)
   if (facts.length === 0 || stop.reason() !== undefined) return
   const wire = wireTarget(target, faults, scheduler)
+  const depth = deepened ?? planned
   const job = pool.run({ type: 'recordWitnesses', target: wire, facts, seed, depth, areTracesSaved: true })
   const result = await optionalPart('the runs for the next check', awaitJob(pool, job, stop))
   if (result !== undefined && 'answer' in result && result.answer.size > 0) addWitnesses(target, result.answer)

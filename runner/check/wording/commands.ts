@@ -7,6 +7,7 @@ import { relativeTo } from '../../platform/file-names.js'
 import { faultlineCommand, shellCommand } from '../../platform/shell-command.js'
 import type { GuidedOrigin } from '../guided/result.js'
 import type { CheckContext } from '../report-context.js'
+import type { TargetOutcome } from '../target-outcome.js'
 
 interface Setting {
   readonly config?: string | object
@@ -43,11 +44,12 @@ function targetArgument({ name, reference: { file, suite, variant } }: Target): 
 
 /** Repeats the guided search that decided a property. It does not depend on the random runs, so one run is enough. */
 export function guidedCommand(
-  target: Target,
+  { target, depth: deepened }: Pick<TargetOutcome, 'target' | 'depth'>,
   property: string,
   { strategy, seed, steps }: GuidedOrigin,
-  { faults, depth }: CheckContext,
+  { faults, depth: planned }: CheckContext,
 ): string {
+  const depth = deepened ?? planned
   const flags = ['--property', property, '--seed', seed, '--runs', 1, '--strategy', strategy, '--guided', steps]
   if (depth !== DEPTH_DEFAULT) flags.push('--depth', depth)
   const command = commandForTarget('check', target, { config: target.config, faults: applicableFaults(target, faults) })

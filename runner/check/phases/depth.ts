@@ -1,0 +1,46 @@
+/**
+ * Raises the default depth for a workload that is too long for it (see `explore/random/sample/deepen.ts`).
+ *
+ * It reads which `finally` properties the target has. It adds nothing to the ledger. It sets `evidence.depth`, which replaces the
+ * depth in the plan of every round, or else `evidence.isEndless` if no depth helps.
+ *
+ * It precedes all random runs. A run depends on the depth as well as on its seed and index, so all phases must use the same depth
+ * for an index to name the same run in each of them.
+ */
+import { DEPTH_DEFAULT } from '../../../explore/index.js'
+import type { Deepening, DeepeningRequest } from '../../../explore/random/sample/index.js'
+import { isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
+import type { WireTarget } from '../../loading/wire-target.js'
+import { awaitJob } from '../../workers/deadline.js'
+import type { CheckPhase } from '../check-state.js'
+
+declare module '../../workers/messages.js' {
+  interface CommandJobs {
+    deepen: { readonly type: 'deepen'; readonly target: WireTarget; readonly request: DeepeningRequest }
+  }
+  interface Answers {
+    deepen: Deepening
+  }
+}
+
+/** By how much the depth may grow. Real code gets less, because an endless program would waste all the trials. */
+const GROWTH_MAX = { model: 32, realCode: 4 }
+
+export const deepenRuns: CheckPhase = {
+  async run(state) {
+    const { target, plan, evidence, inputs } = state
+    if (!plan.mayDeepen || plan.depth !== DEPTH_DEFAULT || !target.properties.some(isQuiescenceProperty)) return
+    const depthMax = plan.depth * GROWTH_MAX[target.protocol.definition.runtime === undefined ? 'model' : 'realCode']
+    state.announce('choosing the depth')
+    const job = inputs.pool.run({ type: 'deepen', target: state.wire, request: { seed: plan.seed, depth: plan.depth, depthMax } })
+    // The runs meet the same error, and can tell which of them it belongs to.
+    const result = await awaitJob(inputs.pool, job.catch(() => undefined), inputs.stop)
+    if (!('answer' in result) || result.answer === undefined) return
+    const { depth, isEndless } = result.answer
+    if (isEndless) evidence.isEndless = true
+    if (depth === plan.depth) return
+    evidence.depth = depth
+    state.plan = { ...plan, depth }
+    state.round = { ...state.round, depth }
+  },
+}
