@@ -6,6 +6,7 @@ import { schedulers } from '../../explore/index.js'
 import { benchAudit } from './audit.js'
 import { benchBugs } from './bugs.js'
 import { benchDetection, type Detection } from './detection.js'
+import { benchFirstBug, FIRST_BUG_USAGE } from './first-bug/main.js'
 import { benchGuided } from './guided.js'
 import { benchHistories } from './history-report.js'
 import { benchImplementation, IMPLEMENTATION_USAGE } from './implementation.js'
@@ -131,6 +132,7 @@ else if (what === 'bugs') benchBugs(only)
 else if (what === 'detection') printDetection(only)
 else if (what === 'guided')
   benchGuided(only, pattern === undefined ? undefined : Number(pattern), runs === undefined ? undefined : Number(runs))
+else if (what === 'first-bug') benchFirstBug(process.argv.slice(3))
 else if (what === 'seeds') await benchSeeds(process.argv.slice(3))
 else if (what === 'shrinking') printShrinking(only)
 else if (what === 'simulation') benchSimulation()
@@ -158,7 +160,7 @@ else if (what === 'versus') await benchVersus(only, pattern)
 else if (what === 'peers') await import('./peers/main.js')
 else {
   process.stderr.write(
-    `expected speed, long [seconds], audit, phases [costs [pattern]|findings [pattern] [seeds] [command]], steps, symbolic [protocol], simulation, simulation-memory [seconds], histories, isolation [anomalies|weak|logs|levels|phantoms|file], pages [once], playground, replicated, peers [peer …] [small|full|long], random, naive, threads, ${IMPLEMENTATION_USAGE}, ${SERVERS_USAGE}, ${RECORD_USAGE}, ${PROVABLE_USAGE}, ${SPARK_USAGE}, ${VERSUS_USAGE}, ${SEEDS_USAGE}, bugs [bug], guided [pattern] [seeds] [steps], detection [bug] or shrinking [bug], got ${what}\n`,
+    `expected speed, long [seconds], audit, phases [costs [pattern]|findings [pattern] [seeds] [command]], steps, symbolic [protocol], simulation, simulation-memory [seconds], histories, isolation [anomalies|weak|logs|levels|phantoms|file], pages [once], playground, replicated, peers [peer …] [small|full|long], random, naive, threads, ${IMPLEMENTATION_USAGE}, ${SERVERS_USAGE}, ${RECORD_USAGE}, ${PROVABLE_USAGE}, ${SPARK_USAGE}, ${VERSUS_USAGE}, ${SEEDS_USAGE}, ${FIRST_BUG_USAGE}, bugs [bug], guided [pattern] [seeds] [steps], detection [bug] or shrinking [bug], got ${what}\n`,
   )
   process.exitCode = 254
 }
