@@ -1,5 +1,5 @@
 // Regenerates properties/records.json by running the exhaustive searches that the catalogue declares, and the covering
-// runs of the first search (see covering-runs.ts).
+// runs of the first search (see explore/random/first/choose-covering-runs.ts).
 // Arguments select protocols or planted bugs, and all other records are kept: `npm run records -- wallet raft/leader-votes`.
 // `--covering` makes only the covering runs.
 // `--long` also repeats the searches that are marked `large`, and spends up to a minute on each proof.
@@ -9,11 +9,19 @@ import { build } from 'esbuild'
 
 const root = new URL('../', import.meta.url)
 const file = new URL('properties/records.json', root)
-const coveringFile = new URL('runner/check/first-search/covering-runs.json', root)
+const coveringFile = new URL('runner/check/first-search/recorded-runs.json', root)
 /** The models with situations so rare that a short search misses them. The other families have shown no need. */
 const COVERED = ['raft']
-const { catalogue, chooseCoveringRuns, declaredSearch, isProvedByDeclaredSearch, proveConfiguration, protocolName, recordedCountsOf } =
-  await loadSources()
+const {
+  catalogue,
+  chooseCoveringRuns,
+  isGeneral,
+  declaredSearch,
+  isProvedByDeclaredSearch,
+  proveConfiguration,
+  protocolName,
+  recordedCountsOf,
+} = await loadSources()
 
 const targets = catalogue.flatMap((suite) =>
   [null, ...suite.variants].map((bug) => ({ suite, bug, name: protocolName((bug ?? suite).protocol) })),
@@ -29,7 +37,7 @@ if (unknown.length > 0) {
 const covering = JSON.parse(readFileSync(coveringFile, 'utf8'))
 for (const { protocol } of catalogue)
   if (COVERED.includes(protocol.name) && (selected.length === 0 || selected.includes(protocol.name)))
-    covering[protocol.name] = chooseCoveringRuns(protocol)
+    covering[protocol.name] = chooseCoveringRuns(protocol, (config) => isGeneral({ config }))
 writeFileSync(coveringFile, `${JSON.stringify(covering, null, 2)}\n`)
 if (process.argv.includes('--covering')) process.exit(0)
 
@@ -48,7 +56,8 @@ async function loadSources() {
   const contents = `export { declaredSearch, recordedCountsOf } from './explore/exhaustive/declared.js'
     export { proveConfiguration } from './explore/exhaustive/configuration-proof.js'
     export { isProvedByDeclaredSearch } from './properties/catalogue-suite.js'
-    export { chooseCoveringRuns } from './tools/covering-runs.js'
+    export { chooseCoveringRuns } from './explore/random/first/choose-covering-runs.js'
+    export { isGeneral } from './runner/loading/targets.js'
     export { protocolName } from './kernel/index.js'
     export { catalogue } from './properties/catalogue.js'`
   await build({

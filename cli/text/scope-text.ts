@@ -55,7 +55,9 @@ export function targetExtent(outcome: TargetOutcome, context: ReportContext, sty
     ...livenessGaps(livenessCutsOf(outcome)),
     ...(cutOff === 0
       ? []
-      : [`the ends of ${count(cutOff, 'run')} that reached the limit of ${count(outcome.depth ?? context.depth, 'step')} (--depth)`]),
+      : [
+          `the ends of ${count(cutOff, 'run')} that reached the limit of ${count(outcome.depth ?? context.depth, 'step')} (--depth)`,
+        ]),
   ]
   const neverRan = isVerbose()
     ? neverRanLine(outcome.target, [], context.unreached?.get(outcome.target), style)

@@ -116,7 +116,9 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
       const { guided } = property
       return {
         ...property,
-        ...(guided && { guided: { ...guided, ...commandJson(guidedCommand(outcome, property.name, guided, context)) } }),
+        ...(guided && {
+          guided: { ...guided, ...commandJson(guidedCommand(outcome, property.name, guided, context)) },
+        }),
         ...(because === undefined ? {} : { because }),
         ...(found === undefined ? {} : { counterexample: found }),
         ...adviceJson(outcome, property.name),

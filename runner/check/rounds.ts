@@ -40,7 +40,8 @@ const ROUNDING_FACTOR = 2
  * With `--bail`, every target should get a little work before any gets a whole round. Where the first search has not seen to that,
  * as for a simulation or a planted bug, the check begins with a round of only a few runs.
  */
-export const hasProbeRound = ({ bail, followsFirstSearch }: SamplingPlan): boolean => bail === true && !followsFirstSearch
+export const hasProbeRound = ({ bail, followsFirstSearch }: SamplingPlan): boolean =>
+  bail === true && !followsFirstSearch
 
 const NO_WORK: RoundLimits = { runs: 0, states: 0, guidedSteps: 0 }
 

@@ -12,7 +12,7 @@ import type { Judge } from '../../judging/judge.js'
 import { seededSource } from '../../walks/seeded-source.js'
 import { type PathStep, replayPath } from '../guided/path.js'
 import { provedStalls, type SearchedConfiguration } from './configuration-search.js'
-import { SharedSearch } from './shared-search.js'
+import { type FirstFinding, SharedSearch } from './shared-search.js'
 import { smallestViolation } from './smallest-violation.js'
 
 export interface FirstSearchRequest {
@@ -23,13 +23,6 @@ export interface FirstSearchRequest {
   readonly work: number
   /** The properties whose violation is recorded without ending the search. */
   readonly undecisive: readonly string[]
-}
-
-/** A run of one configuration that violates a property, or ends in an error of the model. */
-export interface FirstFinding {
-  /** The index of the configuration. */
-  readonly index: number
-  readonly path: readonly PathStep[]
 }
 
 /** Plain data, so it can cross threads. */
@@ -70,7 +63,9 @@ export function firstSearch(
       return resultOf('found')
     }
     const search = shared.searchOf(index)
-    const violations = search.hasViolations ? search.takeViolations().filter(({ property }) => !violated.has(property.name)) : []
+    const violations = search.hasViolations
+      ? search.takeViolations().filter(({ property }) => !violated.has(property.name))
+      : []
     const decisive = violations.find(({ property }) => !request.undecisive.includes(property.name))
     if (decisive !== undefined) {
       findings.push(smallestViolation(shared, index, decisive, shouldStop))

@@ -3,8 +3,16 @@
  * reaches that few others do, because a bug in the handling of such a situation can show nowhere else. That share falls once its
  * steps repeat themselves, as they soon do in a small configuration.
  */
-import { ConfigurationSearch, type RolloutOptions, type SearchedConfiguration } from './configuration-search.js'
+
 import type { PathStep } from '../guided/path.js'
+import { ConfigurationSearch, type RolloutOptions, type SearchedConfiguration } from './configuration-search.js'
+
+/** A run of one configuration that violates a property, or ends in an error of the model. */
+export interface FirstFinding {
+  /** The index of the configuration. */
+  readonly index: number
+  readonly path: readonly PathStep[]
+}
 
 /** What each configuration gets before any gets more. A general one gets more, because it is the likeliest to show a bug. */
 const FIRST_TURN_WORK = { narrow: 60, general: 240 }
@@ -40,7 +48,9 @@ export class SharedSearch {
     this.#freshness = configurations.map(() => 1)
     this.#countedSituations = configurations.map(() => 0)
     const indices = [...configurations.keys()]
-    this.#unstarted = indices.sort((a, b) => Number(configurations[b]!.isGeneral) - Number(configurations[a]!.isGeneral))
+    this.#unstarted = indices.sort(
+      (a, b) => Number(configurations[b]!.isGeneral) - Number(configurations[a]!.isGeneral),
+    )
     // The runs of each configuration are stored with the most valuable first.
     this.#coveringRuns = configurations
       .flatMap(({ coveringRuns = [] }, index) =>
@@ -73,7 +83,8 @@ export class SharedSearch {
     }
     const first = this.#unstarted.shift()
     const index = first ?? this.#neediest()
-    const work = first === undefined ? TURN_WORK : FIRST_TURN_WORK[this.configurations[index]!.isGeneral ? 'general' : 'narrow']
+    const work =
+      first === undefined ? TURN_WORK : FIRST_TURN_WORK[this.configurations[index]!.isGeneral ? 'general' : 'narrow']
     return { index, take: () => this.#account(index, (search) => this.#rollOut(search, index, work)) }
   }
 

@@ -12,15 +12,14 @@ import { embeddedSchedules, shrinkRun } from '../../../traces/shrink/index.js'
 import { pathOf, replayPath } from '../guided/path.js'
 import { sumOfBudgets } from '../guided/strategy.js'
 import type { ConfigurationSearch, Violation } from './configuration-search.js'
-import type { FirstFinding } from './first-search.js'
-import type { SharedSearch } from './shared-search.js'
+import type { FirstFinding, SharedSearch } from './shared-search.js'
 
 /** The work of the rollouts in all other configurations together. */
-const ROLLOUT_WORK = Number(process.env.RW ?? 4_000)
+const ROLLOUT_WORK = 4_000
 /** The ways of assigning the nodes and clients of a run to those of another configuration that are tried. */
 const ASSIGNMENTS_MAX = 3
 /** Shrinking costs more than looking, so the look ends after this many further violations. */
-const SHRUNK_MAX = Number(process.env.SM ?? 4)
+const SHRUNK_MAX = 4
 
 interface Candidate {
   readonly index: number

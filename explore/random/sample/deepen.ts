@@ -26,7 +26,11 @@ const FIRST_RUNS = 20
 const TRIAL_RUNS = 2
 
 /** The result depends only on the model and the request. In most models, the first run ends by itself, and is the only work. */
-export function deepen(sampler: Sampler, { seed, depth, depthMax }: DeepeningRequest, shouldStop: () => boolean): Deepening {
+export function deepen(
+  sampler: Sampler,
+  { seed, depth, depthMax }: DeepeningRequest,
+  shouldStop: () => boolean,
+): Deepening {
   const unchanged = { depth, isEndless: false }
   const { judge } = sampler
   const isJudgedIn = (run: Run, property: AnyProperty): boolean =>

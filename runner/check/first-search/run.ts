@@ -59,10 +59,15 @@ const promisedPropertiesOf = (target: Target): Target['properties'] =>
   target.properties.filter((each) => !isReachability(each) && expected(target, each) === 'holds')
 
 /** The configurations of each suite that gets a first search. */
-function searchedSuites(planned: readonly PlannedTarget[], saved: ReadonlyMap<Target, readonly Rerun[]>): PlannedTarget[][] {
+function searchedSuites(
+  planned: readonly PlannedTarget[],
+  saved: ReadonlyMap<Target, readonly Rerun[]>,
+): PlannedTarget[][] {
   const bySuite = new Map<Suite, PlannedTarget[]>()
-  for (const each of planned) if (each.target.caughtBy === null) getOrInsert(bySuite, each.target.suite, () => []).push(each)
-  const failsAgain = ({ target }: PlannedTarget): boolean => saved.get(target)?.some(({ status }) => status === 'fails') === true
+  for (const each of planned)
+    if (each.target.caughtBy === null) getOrInsert(bySuite, each.target.suite, () => []).push(each)
+  const failsAgain = ({ target }: PlannedTarget): boolean =>
+    saved.get(target)?.some(({ status }) => status === 'fails') === true
   return [...bySuite.values()].filter(
     (configurations) =>
       // One configuration waits for no other, and a saved failure that still fails is shown without any search.
@@ -84,12 +89,17 @@ function canBeSearchedFirst(target: Target): boolean {
 }
 
 /** Resolves with `undefined` if there was no search. The check then goes on as if none had been planned. */
-async function searchSuite(pool: WorkerPool, planned: readonly PlannedTarget[], stop: Stop): Promise<FirstOutcome | undefined> {
+async function searchSuite(
+  pool: WorkerPool,
+  planned: readonly PlannedTarget[],
+  stop: Stop,
+): Promise<FirstOutcome | undefined> {
   const { target, plan } = planned[0]!
   const { suite } = target
   if (stop.reason() !== undefined) return undefined
   const work = Math.min(plan.firstSearchWork!, WORK_PER_CONFIGURATION * planned.length)
-  const announce = (done: number): void => reportPhase({ target: target.name, name: 'first search', round: 1, done, total: work })
+  const announce = (done: number): void =>
+    reportPhase({ target: target.name, name: 'first search', round: 1, done, total: work })
   const configurations = planned.map(({ target: each, plan: { faults } }) => ({
     target: wireTarget({ ...each, properties: promisedPropertiesOf(each) }, faults),
     isGeneral: isGeneral(each),

@@ -80,7 +80,10 @@ async function freshCopyOf({ file, suite }: ProtocolReference): Promise<Suite | 
   return findExportedSuites(exported).suites.get(suite)
 }
 
-export function confirmFirstFinding(sampler: Sampler, { properties, path }: ConfirmFirstFindingJob): ConfirmedViolation[] {
+export function confirmFirstFinding(
+  sampler: Sampler,
+  { properties, path }: ConfirmFirstFindingJob,
+): ConfirmedViolation[] {
   const promised = sampler.properties.filter(({ name }) => properties.includes(name))
   return confirmedViolations(path, promised, sampler.judge)
 }

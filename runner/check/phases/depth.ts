@@ -32,9 +32,17 @@ export const deepenRuns: CheckPhase = {
     if (!plan.mayDeepen || plan.depth !== DEPTH_DEFAULT || !target.properties.some(isQuiescenceProperty)) return
     const depthMax = plan.depth * GROWTH_MAX[target.protocol.definition.runtime === undefined ? 'model' : 'realCode']
     state.announce('choosing the depth')
-    const job = inputs.pool.run({ type: 'deepen', target: state.wire, request: { seed: plan.seed, depth: plan.depth, depthMax } })
+    const job = inputs.pool.run({
+      type: 'deepen',
+      target: state.wire,
+      request: { seed: plan.seed, depth: plan.depth, depthMax },
+    })
     // The runs meet the same error, and can tell which of them it belongs to.
-    const result = await awaitJob(inputs.pool, job.catch(() => undefined), inputs.stop)
+    const result = await awaitJob(
+      inputs.pool,
+      job.catch(() => undefined),
+      inputs.stop,
+    )
     if (!('answer' in result) || result.answer === undefined) return
     const { depth, isEndless } = result.answer
     if (isEndless) evidence.isEndless = true

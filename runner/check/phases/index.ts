@@ -47,7 +47,16 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
   const shrink = shrinkFindings(isShrunk)
   const show = [shrink, reportViolations]
   return {
-    opening: [startDirectRuns, addSavedFailures, confirmFirstFindings, ...show, deepenRuns, compareInherited, reportViolations, replayWitnesses],
+    opening: [
+      startDirectRuns,
+      addSavedFailures,
+      confirmFirstFindings,
+      ...show,
+      deepenRuns,
+      compareInherited,
+      reportViolations,
+      replayWitnesses,
+    ],
     round: [
       sampleRuns,
       addStoredViolations,

@@ -67,7 +67,8 @@ async function continueRuns(state: CheckState): Promise<void> {
   // A planted bug there gets the usual share of the runs that were actually made.
   const runs =
     round.stepsMax === undefined ? round.runs : target.caughtBy === null ? 0 : done + Math.max(1, state.runs.runs)
-  const dueAfter = (count: number): number => Math.min(CONTINUATIONS_MAX, Math.ceil((count * quickShare) / RUNS_PER_CONTINUATION))
+  const dueAfter = (count: number): number =>
+    Math.min(CONTINUATIONS_MAX, Math.ceil((count * quickShare) / RUNS_PER_CONTINUATION))
   const continuations = Math.max(0, dueAfter(runs) - dueAfter(done))
   // Runs cannot show that an expected violation is absent.
   const untested = target.notSampled!.flatMap((each) =>

@@ -35,7 +35,7 @@ import { phaseMemory } from './memory.js'
  * The state limit of the search for a shorter run, for a finding of the first search. That finding is what the user is waiting for,
  * and it has already been compared with those of the smaller configurations.
  */
-const FIRST_PROOF_STATES = Number(process.env.PS ?? 20_000)
+const FIRST_PROOF_STATES = 20_000
 
 /** The shrinking that has started, by property and run. `report.ts` starts some while the runs continue, and none is done twice. */
 const shrinkingOf = phaseMemory(() => new Map<string, Promise<void>>())

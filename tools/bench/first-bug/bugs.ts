@@ -4,7 +4,9 @@
  */
 
 export type BenchmarkBug = { readonly name: string; readonly family: string } & (
-  | { /** A variant, or a diff for the copy that `init --from` writes. It is relative to the package. */ readonly file: string }
+  | {
+      /** A variant, or a diff for the copy that `init --from` writes. It is relative to the package. */ readonly file: string
+    }
   | { /** The source of a variant. */ readonly source: string }
 )
 
@@ -20,7 +22,8 @@ export const checks = suite(variant(base, 'mine', ${change}), propertiesOf(base)
   return { name, family, source }
 }
 
-const raftBug = (name: string, change: string): BenchmarkBug => variantOf(name, 'raft', 'raft as base, registerAt', change)
+const raftBug = (name: string, change: string): BenchmarkBug =>
+  variantOf(name, 'raft', 'raft as base, registerAt', change)
 
 /** Makes the handler of a Raft message see `edited`, an expression in `message` and `state`, in place of the message. */
 const withEditedMessage = (type: string, edited: string): string =>

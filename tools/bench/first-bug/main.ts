@@ -53,12 +53,18 @@ function measureWait(bug: BenchmarkBug, checkout: string, seed: number): Wait {
     const file = writeProject(bug, checkout, cwd)
     const preload = ['--import', `data:text/javascript,${encodeURIComponent(STOPWATCH)}`]
     const flags = ['--expected', '--bail', '--workers', '1', '--no-database', '--seed', String(seed), '--out', 'traces']
-    const { stderr } = spawnSync(process.execPath, [...preload, join(checkout, 'dist/cli/main.js'), 'check', file, ...flags], { cwd })
+    const { stderr } = spawnSync(
+      process.execPath,
+      [...preload, join(checkout, 'dist/cli/main.js'), 'check', file, ...flags],
+      { cwd },
+    )
     sampleLoad()
     if (!existsSync(join(cwd, 'seconds'))) throw new Error(`${checkout} found no bug in ${bug.name}:\n${stderr}`)
     const traces = existsSync(join(cwd, 'traces')) ? readdirSync(join(cwd, 'traces')) : []
-    const lengths = traces.map((name): number => JSON.parse(readFileSync(join(cwd, 'traces', name), 'utf8')).steps.length)
-    const steps = lengths.length === 0 ? undefined : Math.max(...lengths)
+    const lengths = traces.map(
+      (name): number => JSON.parse(readFileSync(join(cwd, 'traces', name), 'utf8')).steps.length,
+    )
+    const steps = lengths.length === 0 ? undefined : Math.min(...lengths)
     return { seconds: Number(readFileSync(join(cwd, 'seconds'), 'utf8')), steps }
   })
 }
@@ -73,10 +79,20 @@ export function benchFirstBug([given, seedCount, pattern]: readonly string[]): v
   const other = resolve(given)
   const seeds = Array.from({ length: Number(seedCount ?? SEEDS_DEFAULT) }, (_, i) => i + 1)
   const results = BENCHMARK_BUGS.filter(({ name }) => new RegExp(pattern ?? '').test(name)).map((bug) => {
-    const pairs = seeds.map((seed) => ({ own: measureWait(bug, fromRoot('.'), seed), peer: measureWait(bug, other, seed) }))
+    const pairs = seeds.map((seed) => ({
+      own: measureWait(bug, fromRoot('.'), seed),
+      peer: measureWait(bug, other, seed),
+    }))
     const [own, peer] = [pairs.map((pair) => pair.own), pairs.map((pair) => pair.peer)]
     const ratios = pairs.map((pair) => pair.own.seconds / pair.peer.seconds)
-    const row = [bug.name, secondsText(own), secondsText(peer), median(ratios).toFixed(2), stepsText(own), stepsText(peer)]
+    const row = [
+      bug.name,
+      secondsText(own),
+      secondsText(peer),
+      median(ratios).toFixed(2),
+      stepsText(own),
+      stepsText(peer),
+    ]
     process.stderr.write(`${row.join(' | ')}\n`)
     return { own, peer, ratios, row }
   })
@@ -98,5 +114,10 @@ export function benchFirstBug([given, seedCount, pattern]: readonly string[]): v
   process.stdout.write(`${summary}\n`)
   if (pattern !== undefined) return
   const command = `npm run bench -- first-bug <built checkout> ${seeds.length}`
-  writeSection({ name: 'first-bug', title: 'Time to the first counterexample', command, body: `${about}\n\n${markdown(header, rows)}\n\n${summary}` })
+  writeSection({
+    name: 'first-bug',
+    title: 'Time to the first counterexample',
+    command,
+    body: `${about}\n\n${markdown(header, rows)}\n\n${summary}`,
+  })
 }

@@ -1,23 +1,23 @@
 /**
  * Chooses the covering runs of a shipped model: few steps that reach many situations of the correct model. It knows no bug and no
- * property. `records.mjs` stores the result, and the first search of a changed model follows it.
+ * property. `tools/records.mjs` stores the result, and the first search of a changed model follows it.
  *
  * A *case* is a situation (see `Situations`), refined by how the numbers of the node and of its input compare. A bug typically
  * mishandles one comparison while another holds, so the runs cover pairs of comparisons, which are called *items* here. A long
  * search first collects the cases, and steers towards those with new items. A greedy cover then picks the runs.
  */
-import type { ConfigurationSearch, SearchGuide } from '../explore/random/first/configuration-search.js'
-import { SharedSearch } from '../explore/random/first/shared-search.js'
-import { orderOf, Situations } from '../explore/random/first/situations.js'
-import type { SavedState } from '../explore/random/guided/corpus.js'
-import { type Path, pathToArray } from '../explore/random/guided/path.js'
-import { combine, type FieldTypes, type Summary } from '../explore/random/guided/summary.js'
-import { TypeInference } from '../explore/random/guided/type-inference.js'
-import type { RandomSource } from '../explore/walks/schedulers/index.js'
-import { seededSource } from '../explore/walks/seeded-source.js'
-import { getOrInsert } from '../kernel/base/index.js'
-import type { AnyProtocol } from '../kernel/index.js'
-import { isGeneral } from '../runner/loading/targets.js'
+
+import { getOrInsert } from '../../../kernel/base/index.js'
+import type { AnyProtocol } from '../../../kernel/index.js'
+import type { RandomSource } from '../../walks/schedulers/index.js'
+import { seededSource } from '../../walks/seeded-source.js'
+import type { SavedState } from '../guided/corpus.js'
+import { type Path, pathToArray } from '../guided/path.js'
+import { combine, type FieldTypes, type Summary } from '../guided/summary.js'
+import { TypeInference } from '../guided/type-inference.js'
+import type { ConfigurationSearch, SearchedConfiguration, SearchGuide } from './configuration-search.js'
+import { SharedSearch } from './shared-search.js'
+import { orderOf, Situations } from './situations.js'
 
 const DEPTH = 200
 const INFERENCE_WORK = 10_000
@@ -45,28 +45,36 @@ interface Case {
 }
 
 /** Returns the runs of each configuration, in the form that `runner/check/first-search/covering-runs.ts` describes. */
-export function chooseCoveringRuns(protocol: AnyProtocol): Record<string, string[]> {
-  const configs = Object.keys(protocol.definition.configs)
-  const general = configs.filter((config) => isGeneral({ config }))
-  const collector = new CaseCollector(inferFieldTypes(protocol, general))
-  explore(protocol, configs, SEARCH_WORK, collector)
+export function chooseCoveringRuns(
+  protocol: AnyProtocol,
+  isGeneral: (config: string) => boolean,
+): Record<string, string[]> {
+  const configurations = Object.keys(protocol.definition.configs).map((config) => ({
+    protocol,
+    options: { config },
+    properties: [],
+    isGeneral: isGeneral(config),
+  }))
+  const collector = new CaseCollector(inferFieldTypes(configurations.filter((each) => each.isGeneral)))
+  explore(configurations, SEARCH_WORK, collector)
   const runs: Record<string, string[]> = {}
   for (const { search, saved } of new Cover(collector).choose()) {
     const config = search.system.cluster.configName!
-    const steps = pathToArray(saved.path).map(({ position, alternative }) => (alternative === 0 ? position : `${position}:${alternative}`))
+    const steps = pathToArray(saved.path).map(({ position, alternative }) =>
+      alternative === 0 ? position : `${position}:${alternative}`,
+    )
     runs[config] = [...(runs[config] ?? []), steps.join(' ')]
   }
   return runs
 }
 
-function explore(protocol: AnyProtocol, configs: readonly string[], work: number, guide: SearchGuide): void {
-  const configurations = configs.map((config) => ({ protocol, options: { config }, properties: [], isGeneral: isGeneral({ config }) }))
+function explore(configurations: readonly SearchedConfiguration[], work: number, guide: SearchGuide): void {
   const shared = new SharedSearch(configurations, { random: seededSource('covering runs'), depth: DEPTH, guide })
   while (shared.work < work) shared.nextTurn().take()
 }
 
 /** Learns which numbers are comparable, such as all terms, so that a term is never compared with a position in the log. */
-function inferFieldTypes(protocol: AnyProtocol, configs: readonly string[]): FieldTypes {
+function inferFieldTypes(configurations: readonly SearchedConfiguration[]): FieldTypes {
   const inference = new TypeInference()
   const classifiers = new Map<ConfigurationSearch, Situations>()
   const onStep: SearchGuide['onStep'] = (search, _, id) => {
@@ -75,10 +83,11 @@ function inferFieldTypes(protocol: AnyProtocol, configs: readonly string[]): Fie
     const [input, after] = [situations.summaryOfInput(reaction), situations.summaryOfNode(reaction.after)]
     const sources = input === undefined ? [after] : [after, input]
     inference.observe(input?.mode ?? 0, situations.summaryOfNode(reaction.before), after, sources)
-    for (const sent of reaction.sends) inference.observe(input?.mode ?? 0, undefined, situations.summaryOfMessage(sent), sources)
+    for (const sent of reaction.sends)
+      inference.observe(input?.mode ?? 0, undefined, situations.summaryOfMessage(sent), sources)
     return false
   }
-  explore(protocol, configs, INFERENCE_WORK, { onStep })
+  explore(configurations, INFERENCE_WORK, { onStep })
   return inference.types()
 }
 
@@ -160,7 +169,10 @@ class CaseCollector implements SearchGuide {
     const { situations, rare } = this.#casesOf(search)
     const reaction = search.system.reactions.reaction(id)
     const situation = search.situationOf(id)!
-    const { across, within } = comparisonsOf(situations.summaryOfNode(reaction.before), situations.summaryOfInput(reaction))
+    const { across, within } = comparisonsOf(
+      situations.summaryOfNode(reaction.before),
+      situations.summaryOfInput(reaction),
+    )
     return getOrInsert(this.#cases, [...across, ...within].reduce(combine, situation), () => {
       const added = { situation, across, within, search, saved, visits: 0 }
       const newItems = itemsOf(added).filter((item) => this.holders[item]!++ === 0)
@@ -200,7 +212,9 @@ class Cover {
     const steps = this.#newStepsOf(saved.path)
     let gain = 0
     for (const met of steps.flatMap((step) => this.collector.caseAt.get(step) ?? []))
-      gain += Math.log2(1 + this.#uncoveredItemsOf(met).length) + (this.#situations.has(met.situation) ? 0 : NEW_SITUATION_GAIN)
+      gain +=
+        Math.log2(1 + this.#uncoveredItemsOf(met).length) +
+        (this.#situations.has(met.situation) ? 0 : NEW_SITUATION_GAIN)
     return gain / (steps.length + saved.depth / 10 + 1)
   }
 
@@ -222,7 +236,8 @@ class Cover {
   }
 
   #uncoveredItemsOf(met: Case): readonly number[] {
-    const earlier = this.#uncovered.get(met) ?? itemsOf(met).filter((item) => this.collector.holders[item]! <= RARE_CASES_MAX)
+    const earlier =
+      this.#uncovered.get(met) ?? itemsOf(met).filter((item) => this.collector.holders[item]! <= RARE_CASES_MAX)
     const items = earlier.filter((item) => !this.#isCovered[item])
     this.#uncovered.set(met, items)
     return items

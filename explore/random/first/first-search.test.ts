@@ -1,0 +1,156 @@
+import { Record, Set } from 'immutable'
+import { expect, test } from 'vitest'
+import { System, vocabulary } from '../../../kernel/index.js'
+import { always, finallyHolds } from '../../../properties/index.js'
+import { Judge } from '../../judging/judge.js'
+import { replayPath } from '../guided/path.js'
+import { confirmedViolations, firstSearch } from './first-search.js'
+
+const { role, next, send, complete, setTimer, protocol } = vocabulary()
+const Store = Record({ total: 0, seen: Set<string>() })
+const Front = Record({ sent: 0, waiting: Set<string>() })
+const CONFIGS = {
+  calm: { fronts: 1, adds: 1, faults: {} },
+  busy: { fronts: 3, adds: 2, faults: { duplication: 1 } },
+  pair: { fronts: 1, adds: 1, faults: { duplication: 1 } },
+  lossy: { fronts: 1, adds: 1, faults: { loss: 1 } },
+}
+
+/** Fronts forward additions to a store, and repeat them until they are acknowledged. */
+const counter = (bug?: 'counts twice' | 'throws' | 'refuses repetitions') =>
+  protocol({
+    name: 'counter',
+    roles: {
+      front: role({
+        init: () => Front(),
+        invoke: {
+          add: (state, { id }) =>
+            next(
+              state.merge({ sent: state.sent + 1, waiting: state.waiting.add(id) }),
+              send('store', { type: 'add', op: id }),
+              setTimer('retry'),
+            ),
+        },
+        receive: {
+          refused: (state, { op }) => next(state, send('store', { type: 'add', op })),
+          added: (state, { op }) =>
+            state.waiting.has(op) ? next(state.set('waiting', state.waiting.delete(op)), complete(op)) : next(state),
+        },
+        timeout: {
+          retry: (state) =>
+            state.waiting.isEmpty()
+              ? next(state)
+              : next(
+                  state,
+                  ...state.waiting.map((op: string) => send('store', { type: 'add', op })),
+                  setTimer('retry'),
+                ),
+        },
+      }),
+      store: role({
+        init: () => Store(),
+        receive: {
+          add(state, { op, from }) {
+            const reply = send(from, { type: 'added', op })
+            if (!state.seen.has(op) || bug === 'counts twice')
+              return next(state.merge({ total: state.total + 1, seen: state.seen.add(op) }), reply)
+            if (bug === 'throws') throw new Error('repeated')
+            return next(state, bug === 'refuses repetitions' ? send(from, { type: 'refused', op }) : reply)
+          },
+        },
+      }),
+    },
+    cluster: ({ fronts }) => ({ front: fronts, store: 1 }),
+    configs: CONFIGS,
+    faults: ({ faults }) => faults,
+    bounds: ({ faults }) => ({ timeout: faults.loss ? 2 : 0 }),
+    workload: ({ fronts, adds }) =>
+      Array.from({ length: fronts }, () => Array.from({ length: adds }, () => ({ f: 'add' }))),
+  })
+
+const sentOf = ({ nodes }): number => nodes.front.reduce((sum: number, { sent }) => sum + sent, 0)
+const countsOnce = always('counts once', (view) => view.nodes.store[0].total <= sentOf(view))
+const countsAll = finallyHolds('counts all', (view) => view.nodes.store[0].total >= sentOf(view))
+const REQUEST = { seed: 1, depth: 60, work: 30_000, undecisive: [] as string[] }
+
+function search(model, configs: string[], properties, request = {}, options = {}) {
+  const configurations = configs.map((config) => ({
+    protocol: model,
+    options: { config },
+    properties,
+    isGeneral: config === 'busy',
+  }))
+  const result = firstSearch(configurations, { ...REQUEST, ...request }, options)
+  const findings = result.findings.map(({ index, path }) => {
+    const judge = new Judge(new System(model, { config: configs[index]! }))
+    const confirm = () => confirmedViolations(path, properties, judge).map(({ property }) => property)
+    return { config: configs[index], path, confirm }
+  })
+  return { ...result, findings }
+}
+
+test('finds a bug that only the last configuration shows, and the run is confirmed on a new system', () => {
+  const { end, findings, work } = search(counter('counts twice'), ['calm', 'calm', 'pair'], [countsOnce])
+  expect([end, findings.map(({ config }) => config)]).toEqual(['found', ['pair']])
+  expect(findings[0]!.confirm()).toEqual(['counts once'])
+  expect(work).toBeLessThan(1_000)
+})
+
+test('the same steps confirm nothing on a correct model', () => {
+  const [{ path }] = search(counter('counts twice'), ['calm', 'pair'], [countsOnce]).findings
+  const judge = new Judge(new System(counter(), { config: 'pair' }))
+  expect(replayPath(judge.system, path).length).toBe(path.length)
+  expect(confirmedViolations(path, [countsOnce, countsAll], judge)).toEqual([])
+})
+
+test.each([1, 2, 3])(
+  'a bug of the general configuration is reported in the smallest one that has it (seed %i)',
+  (seed) => {
+    const model = counter('counts twice')
+    expect(search(model, ['busy', 'calm'], [countsOnce], { seed }).findings[0]!.config).toBe('busy')
+    expect(search(model, ['busy', 'calm', 'pair'], [countsOnce], { seed }).findings[0]!.config).toBe('pair')
+  },
+)
+
+test('a correct model spends its work, and far less of it if the configurations are small', () => {
+  const small = search(counter(), ['calm', 'pair', 'lossy'], [countsOnce, countsAll])
+  const large = search(counter(), ['calm', 'busy'], [countsOnce, countsAll], { work: 6_000 })
+  expect([small.end, small.findings, large.end, large.findings]).toEqual(['spent', [], 'spent', []])
+  expect(small.work).toBeLessThan(3_000)
+  expect(large.work).toBeGreaterThanOrEqual(6_000)
+  expect(large.work).toBeLessThan(6_500)
+})
+
+test('finds a run after which the protocol retries for ever', () => {
+  const { findings } = search(counter('refuses repetitions'), ['calm', 'lossy'], [countsAll])
+  expect(findings.map(({ config, confirm }) => [config, confirm()])).toEqual([['lossy', ['counts all']]])
+})
+
+test('a handler that throws is a finding, whose steps throw again', () => {
+  const { end, findings } = search(counter('throws'), ['calm', 'pair'], [countsOnce])
+  expect([end, findings[0]!.config]).toEqual(['found', 'pair'])
+  expect(findings[0]!.confirm).toThrow('repeated')
+})
+
+test('an undecisive violation is recorded once, and the search goes on to a decisive one', () => {
+  const staysAtZero = always('stays at zero', (view) => view.nodes.store[0].total === 0)
+  const request = { undecisive: ['stays at zero'] }
+  const correct = search(counter(), ['calm', 'pair'], [staysAtZero, countsOnce], request)
+  expect([correct.end, correct.findings.map(({ confirm }) => confirm())]).toEqual(['spent', [['stays at zero']]])
+  const buggy = search(counter('counts twice'), ['calm', 'pair'], [staysAtZero, countsOnce], request)
+  expect(buggy.end).toBe('found')
+  expect(buggy.findings.at(-1)!.confirm()).toContain('counts once')
+})
+
+test('a covering run that cannot be followed is skipped', () => {
+  const impossible = [{ position: 99, alternative: 7 }]
+  const configuration = { protocol: counter(), options: { config: 'pair' }, properties: [countsOnce], isGeneral: false }
+  expect(firstSearch([{ ...configuration, coveringRuns: [impossible, []] }], REQUEST)).toMatchObject({
+    end: 'spent',
+    findings: [],
+  })
+})
+
+test('a search that is stopped does not count as spent', () => {
+  expect(search(counter(), ['calm', 'pair'], [countsOnce], {}, { shouldStop: () => true }).end).toBe('stopped')
+})

@@ -1,0 +1,80 @@
+import { Record } from 'immutable'
+import { expect, test } from 'vitest'
+import { vocabulary } from '../../../kernel/index.js'
+import { always, finallyHolds } from '../../../properties/index.js'
+import { suite } from '../../../properties/kinds/suite.js'
+import { createModelPool } from '../../model-worker/index.js'
+import { withDefaults } from '../../options/library-call.js'
+import { withEnvironment } from '../../platform/environment.js'
+import { CHECK_OPTIONS, type CheckFlags } from '../options.js'
+import { runCheck } from '../run.js'
+import { guidedCommand } from '../wording/commands.js'
+
+const { role, next, send, protocol } = vocabulary()
+const Player = Record({ count: 0 })
+
+/** Two nodes pass a ball until it has been hit `hits` times, so every run has exactly that many steps. */
+function rally(hits: number, throwsAt = -1) {
+  const player = (other: string, serves: boolean) =>
+    role({
+      init: () => (serves ? next(Player(), send(other, { type: 'ball', count: 1 })) : Player()),
+      receive: {
+        ball(state, { count }) {
+          if (count === throwsAt) throw new Error('dropped')
+          return next(
+            state.set('count', count),
+            ...(count < hits ? [send(other, { type: 'ball', count: count + 1 })] : []),
+          )
+        },
+      },
+    })
+  const roles = { ping: player('pong', true), pong: player('ping', false) }
+  return protocol({
+    name: 'rally',
+    roles,
+    cluster: () => ({ ping: 1, pong: 1 }),
+    configs: { default: {} },
+    workload: () => [],
+  })
+}
+
+const endsAt = (count: number) => finallyHolds('ends', ({ nodes }) => nodes.ping[0].count === count)
+
+/** Without a search, only the runs can judge the property. */
+async function check(model: unknown, property: unknown, flags: Partial<CheckFlags> = {}) {
+  const inMemory = { suite: suite(model as never, [property] as never) as never, file: null }
+  const given = withDefaults(CHECK_OPTIONS, { database: false, quick: true, states: 0, guided: 0, ...flags })
+  const { outcomes, context } = await withEnvironment({ inProcess: true, inMemory }, () =>
+    createModelPool(1).use((pool) => runCheck(['rally'], given, pool)),
+  )
+  return { ...outcomes[0]!, context }
+}
+
+test('a workload that is too long for the default depth gets the first doubled depth that suffices', async () => {
+  const outcome = await check(rally(500), endsAt(500))
+  expect([outcome.verdict, outcome.depth, outcome.runs]).toEqual(['valid', 800, 100])
+  const command = guidedCommand(outcome, 'ends', { strategy: 'phases', seed: 1, steps: 1 }, outcome.context)
+  expect(command).toContain('--depth 800')
+})
+
+test('a violation at the end of such a workload is found and shrunk', async () => {
+  const { verdict, counterexamples } = await check(rally(250), endsAt(0))
+  expect([verdict, counterexamples.get('ends')!.steps.length]).toEqual(['invalid', 250])
+})
+
+test('an error that only a longer run meets is reported', async () => {
+  await expect(check(rally(500, 300), endsAt(500))).rejects.toThrow('dropped')
+})
+
+test('the depth stays if it was given, if the runs end, or if no finally waits for their end', async () => {
+  const given = await check(rally(250), endsAt(250), { depth: 200, runs: 100 })
+  expect([given.depth, given.verdict]).toEqual([undefined, 'unknown'])
+  expect((await check(rally(100), endsAt(100))).depth).toBeUndefined()
+  const isCounted = always('is counted', ({ nodes }) => nodes.ping[0].count >= 0)
+  expect((await check(rally(500), isCounted)).depth).toBeUndefined()
+})
+
+test('an endless model keeps the default depth, is unknown, and ends after the quick round', async () => {
+  const { depth, verdict, runs } = await check(rally(Infinity), endsAt(0))
+  expect([depth, verdict, runs]).toEqual([undefined, 'unknown', 100])
+})
