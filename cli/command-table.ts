@@ -22,12 +22,31 @@ const EXIT_BY_EXPECTATION = 'Exit code: 0 every check ends as expected, 1 one do
 
 const MODEL_COMMANDS = [
   defineCommand({
+    usage: 'init [dir]',
+    summary: 'create a project with a model and its test, or add a check of a web service with --service',
+    see: 'start/tutorial.md',
+    options: INIT_OPTIONS,
+    run: async ([folder], flags) => (await import('./commands/init.js')).init(folder, flags),
+  }),
+  defineCommand({
+    usage: 'list [target]',
+    summary: 'list protocols, configurations, properties and planted bugs',
+    options: LIST_OPTIONS,
+    rare: ['modelFile'],
+    notes: [
+      `${TARGETS} The default is the built-in catalogue.`,
+      'Each protocol gets one line. A name, a file or --verbose gives the detail: what is expected of each configuration, and the fields that --config accepts. For a real system, such as kafka, it shows the settings and promises that audit supports.',
+    ],
+    run: async ([target], flags) => (await import('./commands/list.js')).list(target, flags),
+  }),
+  defineCommand({
     usage: 'check [target...]',
     summary: 'check models with random runs and bounded searches',
     see: 'start/checking-a-model.md',
     options: CHECK_OPTIONS,
     modes: CHECK_MODES,
-    common: ['config', 'property', 'runs', 'timeLimit', 'html'],
+    common: ['quick', 'expected', 'config', 'property', 'runs', 'timeLimit', 'html'],
+    rare: ['modelFile', 'guided', 'strategy', 'scheduler', 'workload'],
     examples: {
       'model.ts': 'every configuration and planted bug of your model',
       'quorum-store --config abd --runs 50000': 'one configuration of a built-in protocol, with more runs',
@@ -45,6 +64,7 @@ const MODEL_COMMANDS = [
     see: 'searching/exhaustive.md',
     options: EXHAUST_OPTIONS,
     modes: EXHAUST_MODES,
+    rare: ['modelFile'],
     examples: { 'two-phase-commit --config one-unwilling': 'prove the properties of one configuration' },
     notes: [
       TARGETS,
@@ -58,6 +78,7 @@ const MODEL_COMMANDS = [
     summary: 'find changes to a protocol that its properties do not notice',
     see: 'searching/mutation.md',
     options: MUTATE_OPTIONS,
+    rare: ['modelFile'],
     examples: { 'model.ts': 'the mutants that survive your suite, grouped by what ends differently' },
     notes: [
       'A target is a protocol, a file that exports one suite, or file.ts/name.',
@@ -70,27 +91,11 @@ const MODEL_COMMANDS = [
     summary: 'step through a protocol, or continue a trace, in a local page',
     see: 'results/viewer.md#the-explorer',
     options: EXPLORE_OPTIONS,
+    rare: ['modelFile'],
     notes: [
       'A target is a protocol, protocol/variant, a file that exports a suite, file.ts/name, or a trace. The page is served on this machine only, to anyone who has its address. Ctrl-C stops the server, with exit code 0.',
     ],
     run: async ([target], flags) => (await import('./commands/explore.js')).exploreCommand(target, flags),
-  }),
-  defineCommand({
-    usage: 'list [target]',
-    summary: 'list protocols, configurations, properties and planted bugs',
-    options: LIST_OPTIONS,
-    notes: [
-      `${TARGETS} The default is the built-in catalogue.`,
-      'Each protocol gets one line. A name, a file or --verbose gives the detail: what is expected of each configuration, and the fields that --config accepts. For a real system, such as kafka, it shows the settings and promises that audit supports.',
-    ],
-    run: async ([target], flags) => (await import('./commands/list.js')).list(target, flags),
-  }),
-  defineCommand({
-    usage: 'init [dir]',
-    summary: 'create a project with a model and its test, or add a check of a web service with --service',
-    see: 'start/tutorial.md',
-    options: INIT_OPTIONS,
-    run: async ([folder], flags) => (await import('./commands/init.js')).init(folder, flags),
   }),
 ]
 
@@ -220,7 +225,7 @@ const SCALING_COMMANDS = [
     ],
     run: async (paths, flags) => (await import('./commands/merge.js')).mergeCommand(paths, flags),
   }),
-  defineCommand({ usage: 'spark', summary: 'run check or history on Apache Spark', options: {} }),
+  defineCommand({ usage: 'spark', summary: 'run check or history on Apache Spark', options: {}, isRare: true }),
   defineCommand({
     usage: 'spark check [target...]',
     summary: 'divide a check into shards, run them on Spark, and merge them',
@@ -241,6 +246,7 @@ const SCALING_COMMANDS = [
     summary: 'answer one JSON job per line of standard input',
     see: 'searching/spark.md#the-worker',
     options: {},
+    isRare: true,
     notes: [
       'Jobs take the options of faultline/api:\n  {"id":1,"command":"check","target":"model.ts","options":{"seed":7}}\n  {"id":2,"command":"history","files":["run.jsonl"]}',
       'Each is answered with {"id":1,"result":{...}} or {"id":1,"error":{"kind":"input","message":"..."}}.',

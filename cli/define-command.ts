@@ -27,6 +27,10 @@ export interface CommandDefinition<Table extends OptionTable = OptionTable> {
   readonly modes?: CommandModes
   /** The options that most people need, which help lists first. */
   readonly common?: readonly string[]
+  /** The options that few people need, which help only names. */
+  readonly rare?: readonly string[]
+  /** Whether few people need the command, so that the main help only names it. */
+  readonly isRare?: boolean
   /** The arguments of each example, and its purpose. */
   readonly examples?: Readonly<Record<string, string>>
   /** Paragraphs after the options. One with indented lines is not wrapped. */
@@ -59,6 +63,13 @@ export function listFlags({ options, common = [] }: Pick<CommandDefinition, 'opt
     }
   })
 }
+
+/** The last paragraph of a help, which names what it does not describe. */
+export const referenceNote = (names: readonly string[]): string =>
+  `Described only in docs/reference/command-line.md: ${names.join(', ')}.`
+
+export const notesText = (notes: readonly string[]): string =>
+  notes.map((note) => `\n${new Help().boxWrap(note, 80)}`).join('\n')
 
 const argumentParser =
   <Value>(word: WordParser<Value>) =>
@@ -93,20 +104,22 @@ function watchReplacedFlags(command: Command): ReadonlySet<string> {
 }
 
 export function addCommand(root: Command, definition: CommandDefinition, finish: (code: number) => void): void {
-  const { usage, summary, examples = {}, notes = [], run } = definition
+  const { usage, summary, examples = {}, notes = [], rare = [], isRare = false, run } = definition
   const path = commandNameOf(definition).split(' ')
   const parent = path.length === 1 ? root : root.commands.find((each) => each.name() === path[0])!
   const shown = Object.entries(examples).map(
     ([words, purpose]) => `  # ${purpose}\n  faultline ${path.join(' ')} ${words}`,
   )
   const sentence = `${summary[0]!.toUpperCase()}${summary.slice(1)}.`
+  const rareFlags = rare.map((name) => flagOf(name, definition.options[name]!))
   const command = parent
-    .command(path.length === 1 ? usage : usage.slice(path[0]!.length + 1))
+    .command(path.length === 1 ? usage : usage.slice(path[0]!.length + 1), { hidden: isRare })
     .summary(summary)
     .description(shown.length === 0 ? sentence : `${sentence}\n\nExamples:\n${shown.join('\n')}`)
-    .addHelpText('after', () => notes.map((note) => `\n${new Help().boxWrap(note, 80)}`).join('\n'))
+    .addHelpText('after', () => notesText([...notes, ...(rare.length === 0 ? [] : [referenceNote(rareFlags)])]))
   const options = { ...definition.options, ...GENERAL_OPTIONS }
-  for (const flag of listFlags({ ...definition, options })) command.addOption(toOption(flag))
+  for (const flag of listFlags({ ...definition, options }))
+    command.addOption(toOption(flag).hideHelp(rare.includes(flag.name)))
   command.addHelpOption(new Option('-h, --help', 'print this help').helpGroup('General:'))
   // An unset variable in a script must not select the working directory.
   for (const argument of command.registeredArguments)

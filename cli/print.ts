@@ -13,9 +13,21 @@ interface PrintFlags {
   readonly isExact?: boolean
 }
 
-/** Writes a result. `--ascii` is enforced here, because names from models and traces can contain any character. */
+/** A control character other than a line feed or a tab, with the rest of the sequence if it sets a colour. */
+const CONTROL = /[^\P{Cc}\n\t](\[\d+m)?/gu
+
+/** Only a terminal gets colours from the report itself, so anywhere else they come from a name. */
+const escapeControls = (text: string): string =>
+  text.replace(CONTROL, (found) =>
+    found.startsWith('\x1b[') && currentIo().stdout.isTTY ? found : escapeInvisible(found),
+  )
+
+/**
+ * Writes a result. Names from models and traces can contain any character, so `--ascii` is enforced here, and control
+ * characters are escaped, which a terminal would otherwise execute.
+ */
 export function print(given: string, { ascii, json, isExact }: PrintFlags): void {
-  const text = isExact ? given : maskText(given)
+  const text = isExact ? given : escapeControls(maskText(given))
   if (!ascii) currentIo().stdout.write(text)
   else currentIo().stdout.write(text.replace(NOT_ASCII, json ? jsonEscapes : inAscii))
 }

@@ -15,7 +15,7 @@ import {
 } from '../runner/platform/index.js'
 import { commandLine } from '../traces/index.js'
 import { COMMAND_GROUPS } from './command-table.js'
-import { addCommand, commandNameOf, listFlags } from './define-command.js'
+import { addCommand, commandNameOf, listFlags, notesText, referenceNote } from './define-command.js'
 import { type CommandIo, currentIo, setProcessIo, withIo } from './io.js'
 import { launcherOf } from './launcher.js'
 import { printError } from './print.js'
@@ -49,7 +49,8 @@ function program(finish: (code: number) => void): Command {
     for (const definition of definitions) addCommand(faultline, definition, finish)
   }
   faultline.commandsGroup('Help:').helpCommand('help [command]', 'print the examples and options of a command')
-  return faultline
+  const rare = Object.values(COMMAND_GROUPS).flatMap((group) => group.filter(({ isRare }) => isRare))
+  return faultline.addHelpText('after', notesText([referenceNote(rare.map(commandNameOf))]))
 }
 
 /** Runs the command line `faultline ...argv` and returns its exit code. Leaves the process untouched. */

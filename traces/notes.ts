@@ -13,6 +13,8 @@ export interface Note {
   readonly parts?: readonly SentencePart[]
   /** The step that the note identifies as a likely cause. */
   readonly step?: number
+  /** A command that tries what the note advises. */
+  readonly command?: string
 }
 
 export const IGNORED_TITLE = 'Delivery changes nothing'

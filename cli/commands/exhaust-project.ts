@@ -22,22 +22,22 @@ export async function exhaustProjectCommand(
   pool: WorkerPool,
 ): Promise<number> {
   const style = styleOf(flags)
-  let progress = new ExhaustProgress(flags.quiet === true)
-  const result = await runProjectExhaust(
-    words,
-    { ...flags, defaultOut: DEFAULT_TRACE_FOLDER, suggestsFaults: !flags.json && !flags.quiet },
-    pool,
-    {
-      onProgress: (report) => progress.show(report),
-      showsAdvice: adviceFilter(flags),
-      onSearch: (search) => {
-        progress.clear()
-        progress = new ExhaustProgress(flags.quiet === true)
-        if (!flags.json) print(`${fileHeading(suiteFile(search), style)}${suiteText(search, style, flags)}\n`, flags)
+  const progress = new ExhaustProgress(flags.quiet === true)
+  const searchAll = () =>
+    runProjectExhaust(
+      words,
+      { ...flags, defaultOut: DEFAULT_TRACE_FOLDER, suggestsFaults: !flags.json && !flags.quiet },
+      pool,
+      {
+        onProgress: (report) => progress.show(report),
+        showsAdvice: adviceFilter(flags),
+        onSearch: (search) => {
+          progress.restart()
+          if (!flags.json) print(`${fileHeading(suiteFile(search), style)}${suiteText(search, style, flags)}\n`, flags)
+        },
       },
-    },
-  ).finally(() => progress.clear())
-  const { searches, checkFiles, summary } = result
+    )
+  const { searches, checkFiles, summary } = await progress.during(searchAll)
   const searched = `${count(searches.length, 'suite')} searched, in one configuration each.`
   if (flags.json) printJson({ verdict: summary.verdict, targets: searches.map(suiteJson), checkFiles }, flags)
   else print(`${checkFilesText(checkFiles, style)}${searched}\n\n${closingText(summary, style)}`, flags)

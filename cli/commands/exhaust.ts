@@ -24,14 +24,15 @@ export async function exhaustCommand(
   pool: WorkerPool,
 ): Promise<number> {
   const progress = new ExhaustProgress(flags.quiet === true)
-  const running = runExhaust(
-    word,
-    { ...flags, defaultOut: DEFAULT_TRACE_FOLDER, suggestsFaults: !flags.json && !flags.quiet },
-    pool,
-    (report) => progress.show(report),
-    adviceFilter(flags),
-  )
-  const { outcome, context, summary } = await running.finally(() => progress.clear())
+  const search = () =>
+    runExhaust(
+      word,
+      { ...flags, defaultOut: DEFAULT_TRACE_FOLDER, suggestsFaults: !flags.json && !flags.quiet },
+      pool,
+      (report) => progress.show(report),
+      adviceFilter(flags),
+    )
+  const { outcome, context, summary } = await progress.during(search)
   if (flags.html !== undefined) {
     const { writeSpacePages } = await import('../pages/space-page.js')
     await writeSpacePages(flags.html, outcome, context, summary, flags.hasSource)

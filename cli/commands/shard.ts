@@ -16,8 +16,10 @@ export async function checkShardCommand(
 ): Promise<number> {
   const { runCheckShard } = await import('../../runner/sharding/shards/index.js')
   const progress = new Progress(flags.quiet === true)
-  const running = runCheckShard(words, flags, shard, pool, (counts) => progress.show(counts))
-  return reportShard(await running.finally(() => progress.clear()), flags)
+  const output = await progress.during(() =>
+    runCheckShard(words, flags, shard, pool, (counts) => progress.show(counts)),
+  )
+  return reportShard(output, flags)
 }
 
 export async function historyShardCommand(

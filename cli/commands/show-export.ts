@@ -1,6 +1,7 @@
 /** `faultline show --export`: converts a trace to another tool's format, and reports the information that is lost. */
+
 import { basename } from 'node:path'
-import { maskData } from '../../kernel/base/secrets/index.js'
+import { maskData, maskText } from '../../kernel/base/secrets/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { EXIT, UsageError, unknownName, writeText } from '../../runner/platform/index.js'
 import {
@@ -38,7 +39,7 @@ export async function showExport(
     throw new UsageError('expected --out <file> with --json: the report uses standard output')
   const { text: written, losses } = await convertTrace(trace, text, file, to)
   const result = flags.ascii ? exportInAscii(written, to) : written
-  if (flags.out === undefined) print(result, {})
+  if (flags.out === undefined) print(maskText(result), { isExact: true })
   else writeText(flags.out, result)
   if (flags.json) printJson({ in: file, to, out: flags.out, lost: losses }, flags)
   else if (!flags.quiet) {

@@ -198,8 +198,7 @@ function section(
     file === null ? '' : `<p class="soft">${isolatedHtml(file)}</p>`,
     source === undefined ? '' : `<p class="soft">${isolatedHtml(source)}</p>`,
     propertiesHtml(configs, runs),
-    reliance === undefined ? '' : `<p class="soft">Proved ${isolatedHtml(reliance)}.</p>`,
-    ...[assumes && `Assumes ${assumes}.`, ...provedScopeTexts(configs)].map(
+    ...[reliance ?? '', assumes && `Assumes ${assumes}.`, ...provedScopeTexts(configs)].map(
       (text) => text && `<p class="soft">${isolatedHtml(text)}</p>`,
     ),
     ...uncheckedHtml(configs, context),

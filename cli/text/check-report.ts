@@ -28,6 +28,7 @@ import { type Section, sectionLines } from './section-text.js'
 import type { Style } from './style.js'
 import { closingText } from './summary-text.js'
 import { warningsText } from './warnings-text.js'
+import { fitToWidth } from './wrap.js'
 
 export class CheckReport {
   /** The targets that get one line each. */
@@ -61,10 +62,13 @@ export class CheckReport {
     const isBrief = plan.isOverview && !isVerbose()
     const extent = filesExtent(listed, context, style, { isOverview: plan.isOverview, quiet: flags.quiet })
     const beyond = flags.quiet ? [] : outcomes.flatMap(({ beyondBounds }) => beyondBounds ?? [])
-    const paragraphs = [
-      beyondBoundsSection(beyond, context, style),
+    const results = [
       ...(isBrief ? [linesText(catalogueLines(sections, style))] : this.#results(sections, context)),
       context.checkFiles === undefined ? '' : checkFilesText(context.checkFiles, style),
+    ]
+    const paragraphs = [
+      beyondBoundsSection(beyond, context, style),
+      ...results.map((text) => fitToWidth(text, style)),
       warningsText(outcomes, style),
       linesText(extent === undefined ? [] : extentLines(extent, style)),
       closingText(summary, style, expectedFlagNotes(summary)),

@@ -6,8 +6,9 @@ import { type AdvisedOutcome, counterexampleNotes } from '../../runner/counterex
 import { expected, type Target } from '../../runner/loading/index.js'
 import { faultlineCommand, isVerbose } from '../../runner/platform/index.js'
 import { findTitle, renderTrace, type Trace, type TraceProperty } from '../../traces/index.js'
-import { count, isAdvice, renderNotes } from '../../traces/render/index.js'
+import { count, escapeInvisible, isAdvice, renderNotes } from '../../traces/render/index.js'
 import type { Style } from './style.js'
+import { fitToWidth } from './wrap.js'
 
 /** The result of checking or searching one target. */
 export interface TargetFindings extends AdvisedOutcome {
@@ -162,7 +163,8 @@ export class CounterexamplePrinter {
   /** Returns the text for what is new in `runs`. Unless `isFinal`, those that a planted bug does not cause wait for their common line. */
   next(runs: readonly SharedRun[], found: TargetFindings, files: Files, isFinal = true): string {
     const diagram = this.diagram(runs, found)
-    const titles = (names: readonly string[]) => names.map((name) => findTitle(found.properties, name)).join(', ')
+    const titles = (names: readonly string[]) =>
+      escapeInvisible(names.map((name) => findTitle(found.properties, name)).join(', '))
     const unprinted = ({ names }: SharedRun) => names.filter((name) => !this.#printed.has(name))
     const first = runs.find(({ names }) => names.includes(this.#drawn!))
     if (first === undefined) return diagram
@@ -179,8 +181,7 @@ export class CounterexamplePrinter {
     const listed = this.#hasTable ? others.filter(isNews) : others
     const replay = this.#printed.has(this.#drawn!) ? undefined : replayHint([this.#drawn!], files)
     for (const { names } of [first, ...others]) for (const name of names) this.#printed.add(name)
-    return [
-      diagram,
+    const lines = [
       ...(also.length === 0
         ? []
         : [`This run also ${first.trace.verdict === 'unknown' ? 'stalls' : 'violates'}: ${titles(also)}.\n`]),
@@ -188,7 +189,8 @@ export class CounterexamplePrinter {
       ...(replay === undefined ? [] : this.#explainLine(first.trace, found, files)),
       ...listed.map((run) => otherRunLine(run, titles(run.names), files)),
       ...(known.length === 0 ? [] : [`Expected without the bug, too: violations of ${titles(known)}.\n`]),
-    ].join('')
+    ]
+    return diagram + fitToWidth(lines.join(''), this.style)
   }
 
   #explainLine(trace: Trace, found: TargetFindings, files: Files): string[] {

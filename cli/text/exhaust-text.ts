@@ -58,7 +58,7 @@ import type { Style } from './style.js'
 import { diagramsText, interruptionText, isRefused, symbolicPhrases } from './symbolic-text.js'
 import { targetHeading, verdictLines } from './verdict-rows.js'
 import { warningsText } from './warnings-text.js'
-import { wrapForTerminal } from './wrap.js'
+import { fitToWidth } from './wrap.js'
 
 type Property = ExhaustOutcome['properties'][number]
 
@@ -81,7 +81,7 @@ export function exhaustText(
   const lines = [
     derivation === undefined ? head : `${head} ${style.colors.dim(`(${derivation})`)}`,
     ...rows,
-    ...(isVerbose() ? [style.colors.dim(wrapForTerminal(statisticsText(outcome, style), style, 2))] : []),
+    ...(isVerbose() ? [style.colors.dim(`  ${statisticsText(outcome, style)}`)] : []),
     ...(flags.quiet ? [] : space.flatMap((line) => wrappedLine(line, style))),
   ]
   const scope = extentLines(
@@ -91,8 +91,8 @@ export function exhaustText(
   return [
     shown.length === 0 ? '' : new CounterexamplePrinter(style, { hasTable: true }).next(shown, outcome, context.files),
     flags.quiet ? '' : scriptsText(scriptRuns(outcome, hasOnlyScripts(target)), style),
-    `${lines.join('\n')}\n`,
-    [...changeLines([outcome], style), ...scope].map((line) => `${line}\n`).join(''),
+    fitToWidth(`${lines.join('\n')}\n`, style),
+    fitToWidth([...changeLines([outcome], style), ...scope].map((line) => `${line}\n`).join(''), style),
     warningsText([outcome], style),
   ]
     .filter((text) => text !== '')

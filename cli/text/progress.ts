@@ -32,8 +32,8 @@ export class Progress extends ProgressLine {
     this.draw([
       `${done}/${total} targets`,
       ...(phase === undefined
-        ? [`${withCommas(runs)} runs`]
-        : [phaseText(phase), `round ${phase.round} of ${phase.target}`]),
+        ? [runs === 0 ? 'starting' : `random runs ${withCommas(runs)}`]
+        : [phaseText(phase), ...(phase.round === undefined ? [] : [`round ${phase.round} of ${phase.target}`])]),
       `${withCommas(steps)} steps`,
       `${Math.round(process.memoryUsage().rss / 2 ** 20)} MB`,
       `${seconds.toFixed(0)} s`,

@@ -63,7 +63,7 @@ export function targetExtent(outcome: TargetOutcome, context: ReportContext, sty
   return {
     scope: scopeOf([outcome]),
     assumes: [assumesText([outcome])],
-    checked: [effortText(outcome, context), ...verifiedTexts([outcome]), ...provedScopeTexts([outcome])],
+    checked: [effortText(outcome, context), proofRelianceText([outcome]) ?? '', ...provedScopeTexts([outcome])],
     notChecked: [gaps.join('; '), ...(advises || isVerbose() ? neverRan : []), ...endingTexts([outcome])],
     hints: advises ? [obsoleteHint(outcome) ?? ''] : [],
     next:
@@ -113,7 +113,7 @@ export function filesExtent(
     assumes: forEachSuite((own) => [assumesText(own)]),
     checked: [
       isOverview ? `${effort}. Each got a short check: name a protocol for a full one.` : effort,
-      ...forEachSuite((own) => [...verifiedTexts(own), ...provedScopeTexts(own)]),
+      ...forEachSuite((own) => [proofRelianceText(own) ?? '', ...provedScopeTexts(own)]),
     ],
     notChecked: [
       ...forEachSuite(gapsOf),
@@ -187,11 +187,6 @@ function scopeOf(outcomes: readonly TargetOutcome[]): string[] {
 
 export const assumesText = (outcomes: readonly TargetOutcome[]): string =>
   assumptionPhrases(outcomes.map(checkAssumptions)).join('; ')
-
-function verifiedTexts(outcomes: readonly TargetOutcome[]): string[] {
-  const reliance = proofRelianceText(outcomes)
-  return reliance === undefined ? [] : [`Proved ${reliance}.`]
-}
 
 export const provedScopeTexts = (outcomes: readonly TargetOutcome[]): string[] =>
   outcomes.flatMap((outcome) => {

@@ -21,7 +21,7 @@ import type { OutputFlags } from '../../runner/options/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import { contractFirst, isHarmlessBug, type Status, statusVerdict } from '../../runner/summary/index.js'
 import { findTitle, propertyTitle } from '../../traces/index.js'
-import { count, widthOf } from '../../traces/render/index.js'
+import { count, escapeInvisible, widthOf } from '../../traces/render/index.js'
 import { runSourceText, savedLines, thrownText } from './check-text.js'
 import { replayHint, unexpectedRuns } from './counterexample-text.js'
 import { inheritedNote, missingViolationText, passedLevelsText } from './expectations.js'
@@ -110,7 +110,8 @@ export function sectionLines(
   const unfinished = bugs.filter((row) => !isCut(row) && !isCaught(row.outcome) && !isMissed(row)).length
   const cut = section.filter(isCut)
   return [
-    style.colors.bold(protocolName(protocol)) + (isVerbose() && source ? style.colors.dim(`   ${source}`) : ''),
+    style.colors.bold(escapeInvisible(protocolName(protocol))) +
+      (isVerbose() && source ? style.colors.dim(`   ${source}`) : ''),
     ...listed.flatMap(linesOf),
     ...foldedLines,
     ...(caught === 0 && !hasOpen
@@ -133,12 +134,13 @@ export function cutText(cut: Section): string {
 }
 
 const labelOf = ({ target }: TargetOutcome): string =>
-  target.caughtBy === null ? configName(target) : target.reference.variant!
+  escapeInvisible(target.caughtBy === null ? configName(target) : target.reference.variant!)
 
-/** The first result shares the line of the label. A reason is not wrapped, so that it can be searched for. */
+/** The first result shares the line of the label. */
 export function configLines({ outcome, status }: Row, width: number, style: Style): string[] {
   const room = style.render.width - 6
-  const [first = '', ...others] = outcome.target.caughtBy === null ? resultTexts(outcome, room) : [plantedText(outcome)]
+  const texts = outcome.target.caughtBy === null ? resultTexts(outcome, room) : [plantedText(outcome)]
+  const [first = '', ...others] = texts.map(escapeInvisible)
   const isNeutral =
     status === 'passed' &&
     (isHarmlessBug(outcome) ||

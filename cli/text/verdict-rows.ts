@@ -6,7 +6,7 @@ import { configName, type Target } from '../../runner/loading/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import { outcomeIn, type PropertyOutcome } from '../../runner/summary/index.js'
 import { propertyTitle } from '../../traces/index.js'
-import { widthOf } from '../../traces/render/index.js'
+import { escapeInvisible, widthOf } from '../../traces/render/index.js'
 import { missingViolationText } from './expectations.js'
 import type { Style } from './style.js'
 import { wrapWords } from './wrap.js'
@@ -30,7 +30,10 @@ const FOLDED_VIOLATIONS_MIN = 3
 const PASS_WORDS = ['proved', 'passed', 'reached', 'followed'] as const
 
 export const targetHeading = (target: Target, { colors, dot }: Style): string =>
-  `${colors.bold(target.name)} ${dot} ${configName(target)}`
+  `${colors.bold(escapeInvisible(target.name))} ${dot} ${escapeInvisible(configName(target))}`
+
+const shownTitle = (property: Pick<PropertyVerdict, 'name' | 'title'>): string =>
+  escapeInvisible(propertyTitle(property))
 
 const ROW_ORDER: Readonly<Record<PropertyOutcome, number>> = {
   'unexpected-violation': 0,
@@ -83,7 +86,7 @@ export function verdictLines<Property extends PropertyVerdict>(
       return propertyRow(each, detail, widths, { ...style, mark: () => style.neutralMark })
     }
     const label = isViolatedLemma(each) ? 'lemma ' : ''
-    return propertyRow(each, label + text + missingViolationText(each, source), widths, style)
+    return propertyRow(each, escapeInvisible(label + text + missingViolationText(each, source)), widths, style)
   }
   const byUrgency = (a: Property, b: Property): number =>
     ROW_ORDER[outcomeIn(target, a)] - ROW_ORDER[outcomeIn(target, b)] ||
@@ -109,7 +112,7 @@ export function verdictLines<Property extends PropertyVerdict>(
 
 function knownLines(known: readonly PropertyVerdict[], style: Style): string[] {
   if (known.length === 0) return []
-  const text = `${known.length} violated, as expected: ${known.map(propertyTitle).join(', ')}`
+  const text = `${known.length} violated, as expected: ${known.map(shownTitle).join(', ')}`
   const lines = wrapWords(text, style.render.width - 4)
   return lines.map((line, i) => `${i === 0 ? style.mark('invalid') : ' '} ${line}`)
 }
@@ -131,7 +134,7 @@ export interface PropertyColumns {
 }
 
 export const propertyColumns = (properties: readonly Labelled[], titleMax = NAME_WIDTH_MAX): PropertyColumns => ({
-  title: Math.min(titleMax, Math.max(0, ...properties.map((property) => propertyTitle(property).length))),
+  title: Math.min(titleMax, Math.max(0, ...properties.map((property) => shownTitle(property).length))),
   kind: Math.max('sometimes'.length, ...properties.map(({ kind }) => kind.length)),
 })
 
@@ -142,7 +145,7 @@ export function propertyRow(
   widths: PropertyColumns,
   style: Style,
 ): string {
-  const title = propertyTitle(property)
+  const title = shownTitle(property)
   const kind = style.colors.dim(property.kind.padEnd(widths.kind))
   const row = `${style.mark(property.verdict)} ${title.padEnd(widths.title)}  ${kind}`
   const prefixWidth = 2 + 2 + Math.max(widths.title, widthOf(title)) + 2 + widths.kind + 2

@@ -1,10 +1,32 @@
-/** Wraps text to the terminal's width, with a left margin. */
+/** Wraps text to the width of the report. */
 import { widthOf } from '../../traces/render/index.js'
 import type { Style } from './style.js'
 
-/** Wraps a line between words if it is too long for the terminal. Piped output keeps one line, so that it can be searched. */
-export const wrapForTerminal = (text: string, style: Style, margin: number): string =>
-  style.isTerminal ? wrapped(text, style, margin).join('\n') : ' '.repeat(margin) + text
+/** A command follows a label or a bracket, as in `again: npx faultline replay trace.json`. */
+const HAS_COMMAND = /(: |\()(\w+ ){0,2}faultline [a-z]/
+/** A warning, or the reason for an unknown verdict. */
+const IS_DIAGNOSTIC = /^(warning|note): |\bunknown: /
+/** Indentation, and the columns of a table that precede its last. */
+const LEADING_COLUMNS = /^.* {2}(?! )/
+
+/**
+ * Breaks every line that is wider than the report between words, and indents the rest below the text that it continues.
+ * Two kinds of line stay whole. One has a command, which must survive being pasted. The other is a diagnostic in piped
+ * output, which editors and scripts read line by line, as they read a compiler's.
+ */
+export function fitToWidth(text: string, { render: { width }, isTerminal }: Style): string {
+  const fit = (line: string): string[] => {
+    if (widthOf(line) <= width || HAS_COMMAND.test(line) || (!isTerminal && IS_DIAGNOSTIC.test(line))) return [line]
+    const columns = LEADING_COLUMNS.exec(line)?.[0] ?? ''
+    const lead = widthOf(columns) <= width / 2 ? columns : /^ */.exec(line)![0]
+    const margin = ' '.repeat(widthOf(lead) + 2)
+    const [first = ''] = wrapWords(line.slice(lead.length), width - widthOf(lead))
+    const rest = line.slice(lead.length + first.length).trimStart()
+    const others = rest === '' ? [] : wrapWords(rest, width - margin.length)
+    return [lead + first.trimEnd(), ...others.map((row) => margin + row)]
+  }
+  return text.split('\n').flatMap(fit).join('\n')
+}
 
 export const wrapped = (text: string, { render: { width } }: Pick<Style, 'render'>, margin: number): string[] =>
   wrapWords(text.replace(/\s+/g, ' '), width - margin).map((row) => ' '.repeat(margin) + row)

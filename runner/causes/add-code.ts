@@ -4,6 +4,7 @@ import type { PropertyVerdict } from '../../explore/index.js'
 import { isScript } from '../../kernel/base/property-kinds/index.js'
 import type { Trace, TraceCode } from '../../traces/index.js'
 import type { Target } from '../loading/targets.js'
+import { reportPhase } from '../platform/activity/index.js'
 import { optionalPart } from '../platform/optional-part.js'
 import { awaitJob } from '../workers/deadline.js'
 import type { WorkerPool } from '../workers/pool.js'
@@ -37,6 +38,7 @@ export async function addCode<Outcome extends Violations>(
     const trace = counterexamples.get(property.name)
     if (trace === undefined || isScript(property) || !isShown(property, outcome)) continue
     if (!known.has(trace) && stop.reason() === undefined) {
+      reportPhase({ name: 'source lines of a counterexample' })
       const job = pool.run({ type: 'code', reference: target.reference, trace })
       const result = await optionalPart('the source lines', awaitJob(pool, job, stop))
       known.set(trace, result !== undefined && 'answer' in result ? result.answer : null)

@@ -1,10 +1,12 @@
 /** Collects the code that the jobs of a pool reach in a user's model, to name the lines that never ran. */
+
 import type { UnreachedLines } from '../../explore/analyses/causes/index.js'
 import { FIRST_LATE_RUN } from '../../explore/index.js'
 import { modelKind } from '../../kernel/index.js'
 import { FIRST_ROUND } from '../check/rounds.js'
 import type { Target } from '../loading/targets.js'
 import type { WireTarget } from '../loading/wire-target.js'
+import { reportPhase } from '../platform/activity/index.js'
 import type { JobAnswer } from '../workers/executor.js'
 import type { Job } from '../workers/messages.js'
 import type { WorkerPool } from '../workers/pool.js'
@@ -78,6 +80,7 @@ export class LineWatch {
     const ofSuite = (key: string) => outcomes.filter(({ target }) => suiteKey(target) === key)
     const isModel = ({ target }: Outcome): boolean => target.protocol.definition.runtime === undefined
     if (this.#mayEndEarly && outcomes.some(hasFailedOrStopped)) return { unreached }
+    reportPhase({ name: 'lines that never ran' })
     await this.#repeatDeferred((target) => ofSuite(suiteKey(target)).some(isModel))
     const answers = this.#answers.filter(({ job }) => !isDiscarded(job, ofSuite(suiteKey(job.target))))
     const modelAnswers = answers.filter(({ job }) => ofSuite(suiteKey(job.target)).some(isModel))

@@ -1,4 +1,5 @@
 /** The job that finds what a change to a model gained and cost, for `check` and `exhaust`. */
+
 import { compareCosts } from '../../explore/analyses/costs/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import { BaseModel, isViolatedByBase } from '../../explore/verdicts/inherited/index.js'
@@ -9,6 +10,7 @@ import { changedBaseOf } from '../loading/changed-base.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
 import type { Target } from '../loading/targets.js'
 import { loadWireTarget, type WireTarget, wireTarget } from '../loading/wire-target.js'
+import { reportPhase } from '../platform/activity/index.js'
 import { awaitJob } from '../workers/deadline.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
@@ -44,6 +46,7 @@ export async function measureChange(
   const properties = proved.flatMap((each) =>
     each.inherited?.status === 'not-violated' && !isReachability(each) ? each.name : [],
   )
+  reportPhase({ name: 'comparison with the base' })
   const job = pool.run({ type: 'change', target: { ...wireTarget(target, faults), properties } })
   const result = await awaitJob(pool, job, stop)
   return 'answer' in result && result.answer.gained.length + result.answer.costs.length > 0

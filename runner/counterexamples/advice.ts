@@ -14,10 +14,12 @@ import type { WithCode } from '../causes/add-code.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
 import type { Target } from '../loading/targets.js'
 import { wireTarget } from '../loading/wire-target.js'
+import { reportPhase } from '../platform/activity/index.js'
 import { optionalPart } from '../platform/optional-part.js'
 import { awaitJob } from '../workers/deadline.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
+import { withFixCommand } from './fix-command.js'
 
 export interface AdvisedOutcome extends WithCode {
   /** Advice by property name. */
@@ -54,9 +56,13 @@ export async function addAdvice<Outcome extends Violations>(
   if (traces.length === 0) return outcome
   // A remedy must be rechecked at least as far as its violation lies beyond the horizon.
   const lastTick = Math.max(...traces.map((trace) => lastTickOf(trace) ?? 0))
+  reportPhase({ name: 'recheck of remedies' })
   const job = pool.run({ type: 'advice', target: { ...wireTarget(target, faults), lastTick }, traces, budget })
   const result = (await optionalPart('the advice', awaitJob(pool, job, stop))) ?? { lost: 'the recheck failed' }
-  if ('answer' in result) return { ...outcome, advice: new Map([...known, ...result.answer]) }
+  if ('answer' in result) {
+    const found = [...result.answer].map(([name, each]) => [name, withFixCommand(each, target, name, faults)] as const)
+    return { ...outcome, advice: new Map([...known, ...found]) }
+  }
   const pending = target.properties.filter(
     ({ name, remedies }) => remedies !== undefined && traces.some(({ property }) => property.name === name),
   )

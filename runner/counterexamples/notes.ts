@@ -8,6 +8,7 @@ import { type Trace, traceProperty } from '../../traces/index.js'
 import type { Note } from '../../traces/render/index.js'
 import { expectedViolationReason, type Target } from '../loading/targets.js'
 import { adviseAll, restoreSetting } from './advice-worker.js'
+import { withFixCommand } from './fix-command.js'
 import {
   acceptanceAdvice,
   excusingBase,
@@ -38,10 +39,12 @@ function notesOnTarget(found: NotedTarget, trace: Trace, advice: RemedyAdvice | 
   if (target.protocol !== target.suite.protocol) return notesOnBug(target, trace)
   return [
     ...expectationNote(found, trace),
-    ...(advice === undefined ? [] : [{ label: 'CHANGE', text: advice.text }]),
+    ...(advice === undefined ? [] : [fixNote(advice)]),
     ...settingsNote(target, trace),
   ]
 }
+
+const fixNote = ({ text, command }: RemedyAdvice): Note => ({ label: 'CHANGE', text, ...(command && { command }) })
 
 function expectationNote({ target, properties }: NotedTarget, trace: Trace): Note[] {
   const { name } = trace.property
@@ -85,11 +88,8 @@ function recheckedNotes(model: TracedModel, trace: Trace): Note[] {
   const config = named !== null && Object.hasOwn(protocol.definition.configs, named) ? named : setting.config
   const reference = { file, suite: key, variant: null }
   const name = protocolName(protocol)
-  return counterexampleNotes(
-    { target: { reference, name, suite, protocol, config, properties: [property], caughtBy: null } },
-    trace,
-    advice,
-  )
+  const target = { reference, name, suite, protocol, config, properties: [property], caughtBy: null }
+  return counterexampleNotes({ target }, trace, advice && withFixCommand(advice, target, property.name, setting.faults))
 }
 
 /** Spells the configuration as the real system's files do. */

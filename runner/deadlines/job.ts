@@ -1,4 +1,5 @@
 /** The job that searches past the deadlines beyond a clock's horizon, for `check` and `exhaust`. */
+
 import { type DeadlineRequest, type PastDeadlines, searchPastDeadlines } from '../../explore/analyses/bounded/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import { isSafety } from '../../kernel/base/property-kinds/index.js'
@@ -12,6 +13,7 @@ import type { FaultBudgets } from '../loading/fault-budgets.js'
 import { hasShippedExpectation } from '../loading/shipped-expectations.js'
 import { expected, type Target } from '../loading/targets.js'
 import { loadWireTarget, type WireTarget, wireTarget } from '../loading/wire-target.js'
+import { reportPhase } from '../platform/activity/index.js'
 import { awaitJob, SHRINK_GRACE } from '../workers/deadline.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
@@ -85,6 +87,7 @@ export async function runPastDeadlines(
   if (properties.length === 0 || deadlines?.length === 0 || stop.reason() !== undefined) return undefined
   // It is the shipped protocol under another name.
   if (isUntouchedCopy(target.suite, target.reference.file)) return undefined
+  reportPhase({ name: 'search past deadlines' })
   const wanted = Math.max(
     STATES.min * workloadsOf(target),
     deadlines === undefined ? 0 : STATES.perProvedState * states,

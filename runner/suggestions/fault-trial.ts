@@ -1,4 +1,5 @@
 /** Runs the faults that a report is about to suggest, so that the suggested command does not end in an error in the model. */
+
 import { DEPTH_DEFAULT } from '../../explore/index.js'
 import { isShipped, ModelError } from '../../kernel/index.js'
 import type { BudgetName } from '../../kernel/system/index.js'
@@ -12,6 +13,7 @@ import {
 import type { FaultBudgets } from '../loading/fault-budgets.js'
 import type { Target } from '../loading/targets.js'
 import { wireTarget } from '../loading/wire-target.js'
+import { reportPhase } from '../platform/activity/index.js'
 import { optionalPart } from '../platform/optional-part.js'
 import { awaitJob, type Stop, stopControl, type WorkerPool } from '../workers/index.js'
 
@@ -30,6 +32,7 @@ export async function findFailingFaults(
   suites: readonly (readonly CheckedSetting[])[],
   faults: FaultBudgets,
 ): Promise<Map<Target, FailingFaults>> {
+  reportPhase({ name: 'trial of other faults' })
   const failing = new Map<Target, FailingFaults>()
   const stop = stopControl(TIME_LIMIT_MS, 0)
   try {

@@ -29,7 +29,7 @@ export function summaryHeadline(summary: RunSummary): Headline {
     ...(fresh.length === 0 ? [] : failedTexts(fresh, summary)),
     ...(known.length === 0
       ? []
-      : [`${fresh.length === 0 ? 'Failed' : 'Expected'}: ${violationsText(known, 'known')}.`]),
+      : [fresh.length === 0 ? onlyKnownText(known) : `Expected: ${violationsText(known, 'known')}.`]),
     ...(errors.length === 0 ? [] : [`Stopped by an error: ${listed(errors)}.`]),
     ...(undecided.length === 0
       ? []
@@ -53,6 +53,17 @@ export function summaryHeadline(summary: RunSummary): Headline {
       ...effectNotes(summary),
     ],
   }
+}
+
+/** Example: `Found 4 violations in quorum-store (majority), all known for this design.` */
+function onlyKnownText(targets: readonly TargetSummary[]): string {
+  // A planted bug is no design, and a script that cannot be followed is no violation.
+  if (targets.some(({ isPlanted, known, scripts }) => isPlanted || known.some((title) => scripts.includes(title))))
+    return `Failed: ${violationsText(targets, 'known')}.`
+  const titles = targets.flatMap(({ known }) => known)
+  const found = `Found ${count(titles.length, 'violation')} in ${listed(labelsOf(targets))}`
+  if (titles.length === 1) return `${found}, known for this design: '${titles[0]}'.`
+  return `${found}, all known for ${targets.length === 1 ? 'this design' : 'these designs'}.`
 }
 
 function failedTexts(failed: readonly TargetSummary[], summary: RunSummary): string[] {
@@ -214,7 +225,7 @@ export function expectedFlagNotes(summary: RunSummary): string[] {
     asExpected === true &&
     targets.every(({ violated, isCounted }) => !isCounted || violated.length === 0)
   )
-    return ['No violation is unexpected. To fail only on unexpected ones, add --expected.']
+    return ['Exit code 1; --expected gives 0.']
   const isMissed = (each: TargetSummary): boolean =>
     each.asExpected !== true && !each.isCutByBail && (each.status === 'passed' || !each.isCounted)
   const missed = targets.filter(isMissed).map(({ label }) => label)

@@ -32,6 +32,8 @@ export interface TargetSummary {
   /** Whether the status affects the exit code. */
   readonly isCounted: boolean
   readonly isCutByBail: boolean
+  /** Whether the target is a planted bug. */
+  readonly isPlanted: boolean
   /** The titles of the violated properties that make it fail, apart from known violations. */
   readonly violated: readonly string[]
   /** The titles of the known violations that make it fail. */
@@ -158,6 +160,7 @@ function targetSummary(result: TargetResult, basis: Basis, isInProject: boolean)
     status: isError ? 'error' : status,
     isCounted: isCounted || isError,
     isCutByBail,
+    isPlanted: target.caughtBy !== null,
     violated: failing.filter((each) => !isKnown(each)).map(propertyTitle),
     known: failing.filter(isKnown).map(propertyTitle),
     undeclared: skipped.filter((each) => each.verdict === 'invalid').map(propertyTitle),

@@ -115,10 +115,14 @@ function run(argv: string[]): Reply {
   return { code: status!, stdout, stderr }
 }
 
+/** The commands or flags that a help names in its last paragraph, without describing them. */
+const namedOnlyIn = (help: string): string[] => help.split(/^Described only in \S+/m)[1]?.match(/[a-z-]+/g) ?? []
+
 /** The main help has several lists of commands, each under a heading. */
 function subcommandsIn(help: string): string[] {
   const lists = help.includes('[command]') ? help.split(/\n\n/).filter((part) => !/^(Examples|Usage)/.test(part)) : []
-  return lists.flatMap((list) => list.match(/(?<=^ {2})(?!help)[a-z]+(?= )/gm) ?? [])
+  const described = lists.flatMap((list) => list.match(/(?<=^ {2})(?!help)[a-z]+(?= )/gm) ?? [])
+  return [...described, ...namedOnlyIn(help).filter((name) => !name.startsWith('--'))]
 }
 
 function probesOf(command: string[]): string[][] {
@@ -139,7 +143,11 @@ function probesOf(command: string[]): string[][] {
 
 function flagsOf(command: string[]): [string, string[]][] {
   const { stdout } = run([...command, '--help'])
-  const own: [string, string[]] = [command.join(' '), [...new Set(stdout.match(/(?<=^ {2}(-\w, )?)--[a-z-]+/gm))]]
+  const named = namedOnlyIn(stdout).filter((name) => name.startsWith('--'))
+  const own: [string, string[]] = [
+    command.join(' '),
+    [...new Set(stdout.match(/(?<=^ {2}(-\w, )?)--[a-z-]+/gm)), ...named],
+  ]
   return [own, ...subcommandsIn(stdout).flatMap((name) => flagsOf([...command, name]))]
 }
 

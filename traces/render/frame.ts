@@ -12,6 +12,8 @@ import { type Phrase, phrase, withSemicolons, wrapPhrases } from './wrap.js'
 export interface FrameEntry {
   readonly label: string
   readonly items: readonly Phrase[]
+  /** It follows on a line of its own, which is never wrapped, so that it can be pasted. */
+  readonly command?: string | undefined
 }
 
 export interface CounterexampleFrame extends Pick<Trace, 'property' | 'verdict'>, Partial<Pick<Trace, 'origin'>> {
@@ -66,11 +68,13 @@ function titlePhrases(frame: CounterexampleFrame): Phrase[] {
 export const noteEntry = (note: Note): FrameEntry => ({
   label: noteTitle(note),
   items: [phrase(partsToProse(noteParts(note)))],
+  command: note.command,
 })
 
-export function entryLines({ label, items }: FrameEntry, width: number, pen: Pen): string[] {
+export function entryLines({ label, items, command }: FrameEntry, width: number, pen: Pen): string[] {
   if (items.length === 0) return []
-  return paragraphLines([phrase(`${label}:`, 'strong'), ...withSemicolons(items)], width, pen)
+  const lines = paragraphLines([phrase(`${label}:`, 'strong'), ...withSemicolons(items)], width, pen)
+  return command === undefined ? lines : [...lines, `    try it: ${pen.clean(command)}`]
 }
 
 const paragraphLines = (phrases: readonly Phrase[], width: number, pen: Pen): string[] =>

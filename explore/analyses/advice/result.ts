@@ -56,6 +56,8 @@ export interface RemedyAdvice {
   /** The line `Fix` of a report. */
   readonly text: string
   readonly remedy?: VerifiedRemedy
+  /** The command that checks the property with the remedy. Absent if no command can name the suite or the configuration. */
+  readonly command?: string
   /** Remedies that were tried and did not pass, in the order of trial. */
   readonly rejected: readonly RejectedRemedy[]
 }

@@ -1,6 +1,8 @@
 /** Phrases for the liveness results of a check. */
 
 import type { LivenessCut } from '../../../explore/exhaustive/index.js'
+import type { BudgetName } from '../../../kernel/base/events/index.js'
+import { listText } from '../../../kernel/base/index.js'
 import { isSearchedIn } from '../../../properties/internal.js'
 import { applicableFaults } from '../../loading/fault-budgets.js'
 import { shellCommand } from '../../platform/shell-command.js'
@@ -8,6 +10,7 @@ import type { CheckContext } from '../report-context.js'
 import type { CheckedProperty } from '../result.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import { commandForTarget } from './commands.js'
+import { countOfBudget } from './faults-text.js'
 
 /** The outcome of a valid liveness property. */
 export function livenessPassText({ upTo, view }: Pick<CheckedProperty, 'upTo' | 'view'>): string {
@@ -37,9 +40,22 @@ export function furtherLivenessSearch(
   return `${command} --all`
 }
 
-/** Example: `liveness beyond timeout ≤ 2, where runs still wait`. Returns nothing if no pass was limited. */
+/** A budget among the limits of a liveness pass, such as `timeout ≤ 2`. */
+const SPENT_BUDGET = /(?:^|, )(\w+) ≤ (\d+)/g
+
+/** Example: `liveness in runs that need more than 2 timeouts`. Returns nothing if no pass was limited. */
 export function livenessGaps(cuts: readonly LivenessCut[]): string[] {
-  if (cuts.length === 0) return []
-  const bounds = [...new Set(cuts.map((each) => each.bounds))].join(' or ')
-  return [`liveness beyond ${bounds}${cuts.some(({ isWaiting }) => isWaiting) ? ', where runs still wait' : ''}`]
+  const budgets = cuts.flatMap(({ bounds }) =>
+    [...bounds.matchAll(SPENT_BUDGET)].map(([, name, limit]) => countOfBudget(name as BudgetName, Number(limit))),
+  )
+  const others = cuts.flatMap(({ bounds }) => bounds.replace(SPENT_BUDGET, '').replace(/^, /, '') || [])
+  const either = (limits: readonly string[]): string => listText([...new Set(limits)], 'or')
+  const parts = [
+    ...(others.length === 0 ? [] : [`beyond ${either(others)}`]),
+    ...(budgets.length === 0 ? [] : [`in runs that need more than ${either(budgets)}`]),
+  ]
+  // That a run needs more of a budget already says that it has not finished.
+  const waiting =
+    budgets.length === 0 && cuts.some(({ isWaiting }) => isWaiting) ? ', where some runs are unfinished' : ''
+  return parts.length === 0 ? [] : [`liveness ${parts.join(', and ')}${waiting}`]
 }

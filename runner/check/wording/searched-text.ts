@@ -4,6 +4,7 @@ import type { RequestedSearch, RestrictedSearch } from '../../../explore/analyse
 import { relianceText } from '../../../explore/exhaustive/explicit/reduction/index.js'
 import { toModel } from '../../../explore/exhaustive/model/index.js'
 import { isLiveness, isSafety, isScript } from '../../../kernel/base/property-kinds/index.js'
+import type { ReductionName } from '../../../kernel/system/index.js'
 import { count } from '../../../traces/render/index.js'
 import { applicableFaults } from '../../loading/fault-budgets.js'
 import { holdsInAllStates } from '../proof.js'
@@ -54,11 +55,25 @@ export function passText(outcome: TargetOutcome, property: CheckedProperty): str
     : `passed ${count(outcome.runs, 'run')}`
 }
 
-/** Example: `assuming server.obsolete`. Names the declarations on which the proofs of these targets rest. */
+const REDUCTION_EFFECTS: Readonly<Record<ReductionName, string>> = {
+  obsolete: 'skips messages that the model declares obsolete',
+  symmetry: 'merges states that the model declares symmetric',
+}
+
+/**
+ * Says what the proofs of these targets leave out, and whether that was verified to be harmless. Example: `The proof
+ * skips messages that the model declares obsolete (not verified).`
+ */
 export function proofRelianceText(outcomes: readonly TargetOutcome[]): string | undefined {
   const proofs = outcomes.filter((outcome) => outcome.properties.some((each) => holdsInAllStates(outcome, each)))
-  const declarations = proofs.flatMap(({ searched }) => searched!.requested.declarations)
-  return relianceText(declarations.filter(({ status }) => status !== 'dropped')).slice(', '.length) || undefined
+  const used = proofs
+    .flatMap(({ searched }) => searched!.requested.declarations)
+    .filter(({ status }) => status !== 'dropped')
+  const effects = [...new Set(used.map(({ reduction }) => reduction))].map((reduction) => {
+    const isVerified = used.every((each) => each.reduction !== reduction || each.status === 'verified')
+    return `${REDUCTION_EFFECTS[reduction]} (${isVerified ? 'verified' : 'not verified'})`
+  })
+  return effects.length === 0 ? undefined : `The proof ${effects.join(', and ')}.`
 }
 
 /** Returns the command that searches the remaining states, or `undefined` if none is needed. */

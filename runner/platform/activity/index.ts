@@ -1,9 +1,10 @@
-/** Tells the command line what a check is doing between its results. It is shown only if it takes long, so no result depends on it. */
+/** Tells the command line what a check or a search is doing between its results. It is shown only if it takes long, so no result depends on it. */
 
 export interface PhaseProgress {
   readonly name: string
-  readonly target: string
-  readonly round: number
+  /** Both are absent for work that belongs to no round. */
+  readonly target?: string
+  readonly round?: number
   readonly done?: number
   readonly total?: number
 }

@@ -272,8 +272,11 @@ test("each command's section lists the options of its help, and examples use no 
       expect(describedIn(owner!), command).toEqual(expect.arrayContaining(optionsIn(names!)))
       listed.push(...optionsIn(names!))
     }
-    // Only a name at the start of a line is an option; descriptions may mention others.
-    const known = [...(await helpOf(command)).matchAll(/^ {2}(?:-\w, )?(--[a-z-]+)/gm)].map(([, name]) => name!)
+    // An option starts a line, or is named in the last paragraph. Descriptions may mention others.
+    const [described, named = ''] = (await helpOf(command)).split('\nDescribed only in ')
+    const known = [...described!.matchAll(/^ {2}(?:-\w, )?(--[a-z-]+)/gm)]
+      .map(([, name]) => name!)
+      .concat(optionsIn(named))
     expect([...general, ...listed].sort(), command).toEqual(known.sort())
     for (const example of examples.filter((line) => line.startsWith(`npx faultline ${command} `)))
       if (command !== 'history' || !example.includes('convert'))

@@ -93,10 +93,24 @@ test.each(['', ...Object.values(COMMAND_GROUPS).flat().map(commandNameOf)])(
   },
 )
 
-test('the help of check leads with examples and five flags', async () => {
+test('the help of check leads with examples and seven flags', async () => {
   const [, , examples, common] = (await quickly('check --help')).stdout.split('\n\n')
   expect(examples).toMatch(/^Examples:/)
-  expect(common!.match(/^ {2}--/gm)).toHaveLength(5)
+  expect(common!.match(/(?<=^ {2})--[a-z-]+/gm)!.join(' ')).toBe(
+    '--quick --expected --config --property --runs --time-limit --html',
+  )
+})
+
+test('help only names what few people need, which still works', async () => {
+  const [main, check] = [(await quickly('--help')).stdout, (await quickly('check --help')).stdout]
+  expect(main).toMatch(/Models:\n {2}init [\s\S]*\n {2}list .*\n {2}check /)
+  expect(main).not.toMatch(/^ {2}(spark|worker) /m)
+  expect(main).toMatch(/command-line\.md: spark, worker\.\n$/)
+  expect(check).not.toMatch(/^ {2}--scheduler/m)
+  expect(check).toMatch(/command-line\.md: [^.]*--scheduler/)
+  expect((await quickly('spark --help')).stdout).toMatch(/^ {2}check /m)
+  const line = 'check two-phase-commit --runs 5 --states 0 --guided 0 --scheduler pos --property safety'
+  expect((await quickly(line)).stdout).toContain('scheduler pos')
 })
 
 test('the tables of the manual are up to date', async () => {

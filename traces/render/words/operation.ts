@@ -5,12 +5,16 @@ import type { ClientEvent, TraceStep } from '../../trace.js'
 import { clientName, type Scene } from '../scene.js'
 import { escapeInvisible } from '../text.js'
 import { type Phrase, phrase } from '../wrap.js'
-import { NIL_TEXT, valueWords } from './value.js'
+import { completedTransactionWords, NIL_TEXT, valueWords } from './value.js'
 import type { WidthLimit } from './width-limit.js'
 
 /** `write x 1`, `read x`, `commit`, `txn r x, append y 1`. */
-export function operationWords({ f, key, value }: Pick<ClientEvent, 'f' | 'key' | 'value'>, limit: WidthLimit): string {
-  const argument = value === undefined || value === null ? [] : [argumentWords(value, limit)]
+export function operationWords(
+  { f, key, value }: Pick<ClientEvent, 'f' | 'key' | 'value'>,
+  limit: WidthLimit,
+  isCompleted = false,
+): string {
+  const argument = value === undefined || value === null ? [] : [argumentWords(value, limit, isCompleted)]
   return [escapeInvisible(f), ...(key === undefined ? [] : [valueWords(key, limit, NIL_TEXT)]), ...argument].join(' ')
 }
 
@@ -18,10 +22,12 @@ export function operationWords({ f, key, value }: Pick<ClientEvent, 'f' | 'key' 
 export const isMicroOperationList = (value: Json | undefined): value is readonly (readonly [string, Json, Json])[] =>
   value !== undefined && isTransaction(value) && value.length > 0
 
-/** Formats an argument. A transaction's micro-operations are printed without brackets. */
-function argumentWords(value: Json, limit: WidthLimit): string {
+/** Formats an argument or a result. A transaction's micro-operations are printed without brackets. */
+function argumentWords(value: Json, limit: WidthLimit, isCompleted: boolean): string {
   if (!isMicroOperationList(value)) return valueWords(value, limit, NIL_TEXT)
-  return valueWords(value, limit.within(limit.width + 2), NIL_TEXT).replace(/^\[(.*)\]$/, '$1')
+  const withBrackets = limit.within(limit.width + 2)
+  const text = isCompleted ? completedTransactionWords(value, withBrackets) : valueWords(value, withBrackets, NIL_TEXT)
+  return text.replace(/^\[(.*)\]$/, '$1')
 }
 
 /** Formats an operation's outcome: `= 1`, `= r x → [1]`, `= ok`, `failed`, `unknown`. */
@@ -30,10 +36,11 @@ export function resultWords(scene: Scene, event: ClientEvent, limit: WidthLimit)
   if (event.type === 'info') return 'unknown'
   const { value } = event
   const argument = scene.operations.get(event.operation)?.call.value
+  // A transaction's writes were already shown at its invocation. If all its reads found nothing, it equals its argument.
+  const reads = isMicroOperationList(value) ? value.filter(([f]) => /^r(p|ead)?$/.test(f)) : undefined
+  if (reads !== undefined) return reads.length === 0 ? '= ok' : `= ${argumentWords(reads, limit, true)}`
   if (value === undefined || (value !== null && JSON.stringify(value) === JSON.stringify(argument))) return '= ok'
-  // A transaction's writes were already shown at its invocation.
-  const shown = isMicroOperationList(value) ? value.filter(([f]) => /^r(p|ead)?$/.test(f)) : value
-  return `= ${argumentWords(shown, limit)}`
+  return `= ${valueWords(value, limit, NIL_TEXT)}`
 }
 
 /** Describes the operations that complete in this step: `client1: read x → 0`. */
@@ -46,7 +53,7 @@ export function responsePhrase(scene: Scene, event: ClientEvent, limit: WidthLim
   const client = clientName(scene.trace, event.client)
   const { type, value } = event
   if (type === 'ok' && isMicroOperationList(value))
-    return phrase(`${client}: ${operationWords({ ...call, value }, limit)}: committed`, 'good')
+    return phrase(`${client}: ${operationWords({ ...call, value }, limit, true)}: committed`, 'good')
   return phrase(
     `${client}: ${operationWords(call, limit)} → ${outcomeWords(scene, event, limit)}`,
     type === 'ok' ? 'good' : 'fault',

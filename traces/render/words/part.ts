@@ -41,18 +41,25 @@ export const WEIGHT = {
   differing: 7,
 } as const
 
+/** `{}` is the empty set. */
+const EMPTY_MAP_TEXT = '{→}'
+
 /** Maximum number of entries in a tree. More would be unreadable. */
 const PARTS_MAX = 150
 const DEPTH_MAX = 6
 
-export function partOf(value: Json | undefined, absentText: string): TextPart {
-  return new Builder(absentText).part(value, 0)
+/** In a request, a read has null because it has no result yet. With `areReadsDone`, null is its result. */
+export function partOf(value: Json | undefined, absentText: string, areReadsDone = false): TextPart {
+  return new Builder(absentText, areReadsDone).part(value, 0)
 }
 
 class Builder {
   private count = 0
 
-  constructor(private readonly absentText: string) {}
+  constructor(
+    private readonly absentText: string,
+    private readonly areReadsDone: boolean,
+  ) {}
 
   part(value: Json | undefined, depth: number): TextPart {
     const shape = shapeOf(value)
@@ -72,6 +79,7 @@ class Builder {
       case 'set':
         return this.branch('{', shape.items, '}', depth, (item) => ['', item])
       case 'map':
+        if (shape.entries.length === 0) return { kind: 'leaf', text: EMPTY_MAP_TEXT }
         return this.branch('{', shape.entries, '}', depth, ([key, item]) => [`${this.key(key)}→`, item])
       case 'record':
         return this.branch('{', shape.fields, '}', depth, ([name, item]) => [`${keyText(name)} `, item])
@@ -81,7 +89,8 @@ class Builder {
   /** Formats `append x 1`, or `r x → [1]` for a read with a result. */
   private operation({ words, found }: ValueShape & { kind: 'operation' }, depth: number): string {
     const requested = words.map((word) => partText(this.part(word, depth + 1))).join(' ')
-    return found === undefined ? requested : `${requested} → ${partText(this.part(found, depth + 1))}`
+    const hasResult = found !== undefined || (this.areReadsDone && words[0] === 'r')
+    return hasResult ? `${requested} → ${partText(this.part(found, depth + 1))}` : requested
   }
 
   /** Omits the field name of a sole argument that is a string or is named like the message. */

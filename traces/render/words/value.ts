@@ -20,7 +20,7 @@ export const ABSENT_TEXT = '∅'
 export const NIL_TEXT = 'nil'
 
 /**
- * Formats a map as `{a→1, b→2}`, a set as `{a, b}`, a record as `{x 1, y 2}`, and a record with a `type` as a message:
+ * Formats a map as `{a→1, b→2}` or `{→}`, a set as `{a, b}`, a record as `{x 1, y 2}`, and a record with a `type` as a message:
  * `vote(yes)`, `append(term 2, entry {…})`. To fit `limit`, drops operation ids, then empty entries, then deeply nested
  * ones.
  */
@@ -28,6 +28,10 @@ export function valueWords(value: Json | undefined, limit?: WidthLimit, absentTe
   const part = partOf(value, absentText)
   return limit === undefined ? partText(part) : fittedText(part, limit)
 }
+
+/** Formats the micro-operations of a transaction that has completed, in which a read of nothing is `r x → nil`. */
+export const completedTransactionWords = (value: Json, limit: WidthLimit): string =>
+  fittedText(partOf(value, NIL_TEXT, true), limit)
 
 /**
  * Like `valueWords`, for a value that the reader compares with `others`. What differs from them is dropped last, and

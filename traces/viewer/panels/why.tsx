@@ -17,6 +17,7 @@ function Why({ view }: { view: TraceView }) {
   const { evidence, ending, steps, lasso } = view.report
   const [change] = notesLabelled(view.report, 'CHANGE')
   const [settings] = notesLabelled(view.report, 'SETTINGS')
+  const command = view.report.notes?.find(({ label }) => label === 'CHANGE')?.command
   const reasons = reportReasons(view.report)
   const last = view.violatedAt ?? steps.length
   // The labels of the edges mean something only beside the sentences that `EdgeType` marks with them.
@@ -40,6 +41,15 @@ function Why({ view }: { view: TraceView }) {
             </p>
           )}
         </div>
+        <div class="evidence">
+          {cycle !== undefined && (
+            <>
+              <h3>Each must come before the next</h3>
+              <CycleDiagram view={view} cycle={cycle} />
+            </>
+          )}
+          <InvolvedOperations view={view} />
+        </div>
       </div>
       <div class="remedy">
         {change !== undefined && (
@@ -50,17 +60,11 @@ function Why({ view }: { view: TraceView }) {
                 <Linked view={view} parts={change} />
               </p>
             </div>
+            {command !== undefined && <code class="command">{isolatedText(command)}</code>}
             <SideBySideButton view={view} />
           </div>
         )}
         {settings !== undefined && <p class="aside settings">Settings: {isolatedText(partsToText(settings))}</p>}
-        {cycle !== undefined && (
-          <>
-            <h3>Each must come before the next</h3>
-            <CycleDiagram view={view} cycle={cycle} />
-          </>
-        )}
-        <InvolvedOperations view={view} />
       </div>
     </section>
   )

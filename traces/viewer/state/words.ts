@@ -6,7 +6,7 @@ export interface CutText {
   readonly isCut: boolean
 }
 
-/** `{a 1, b 2}` for a record, `vote(yes)` for one with a type, `{a→1}` for a map, `[a, b]` for a list. */
+/** `{a 1, b 2}` for a record, `vote(yes)` for one with a type, `{a→1}` or `{→}` for a map, `[a, b]` for a list. */
 export function treeText(tree: Tree, lengthMax: number): CutText {
   const writer = new Writer(lengthMax)
   writer.write(tree)
@@ -44,6 +44,8 @@ class Writer {
       const others = [...entries].filter(([name]) => name !== 'type')
       this.#text += escapeControls(type.value)
       if (others.length > 0) this.#list(others, '(', ')', ', ', (name) => `${escapeControls(name)} `)
+    } else if (kind === 'map' && entries.size === 0) {
+      this.#text += '{→}'
     } else if (kind === 'list' || kind === 'set') {
       this.#list([...entries], kind === 'list' ? '[' : '{', kind === 'list' ? ']' : '}', ', ', () => '')
     } else {

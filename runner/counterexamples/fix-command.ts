@@ -1,0 +1,36 @@
+/** Gives a verified remedy the command that checks it: the same property and faults, in the changed configuration. */
+import { diffConfig, type RemedyAdvice } from '../../explore/analyses/advice/index.js'
+import { propertiesFor } from '../../properties/index.js'
+import { commandForTarget } from '../check/wording/commands.js'
+import { applicableFaults, type FaultBudgets } from '../loading/fault-budgets.js'
+import type { Target } from '../loading/targets.js'
+import { isLosslessJson } from '../options/option-types.js'
+import { currentEnvironment } from '../platform/environment.js'
+import { shellCommand } from '../platform/shell-command.js'
+
+/** `faults` are the budgets that replaced those of the configuration, in the failing check and in the recheck. */
+export function withFixCommand(
+  advice: RemedyAdvice,
+  target: Target,
+  property: string,
+  faults: FaultBudgets,
+): RemedyAdvice {
+  // No command can name a suite that was passed to the library as an object.
+  if (advice.remedy === undefined || currentEnvironment().inMemory !== undefined) return advice
+  const config = configArgument(target, advice.remedy.config)
+  // `check` refuses a property whose `only` leaves out the configuration.
+  if (config === undefined || !propertiesFor(target.suite, config).some(({ name }) => name === property)) return advice
+  const budgets = Object.keys(faults ?? {}).length === 0 ? undefined : applicableFaults(target, faults)
+  const command = commandForTarget('check', target, { config, faults: budgets })
+  return { ...advice, command: `${command} ${shellCommand(['--property', property])}` }
+}
+
+/**
+ * JSON in `--config` replaces fields of the first configuration, so it needs every field that differs from that one,
+ * and not only those of the remedy. Returns undefined if JSON cannot express one of them.
+ */
+function configArgument({ protocol }: Target, config: string | object): string | object | undefined {
+  if (typeof config === 'string') return config
+  const fields = diffConfig(Object.values(protocol.definition.configs)[0]!, config)
+  return isLosslessJson(fields) ? fields : undefined
+}
