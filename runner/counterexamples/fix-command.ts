@@ -29,8 +29,13 @@ export function withFixCommand(
  * JSON in `--config` replaces fields of the first configuration, so it needs every field that differs from that one,
  * and not only those of the remedy. Returns undefined if JSON cannot express one of them.
  */
-function configArgument({ protocol }: Target, config: string | object): string | object | undefined {
+function configArgument({ protocol, config: failing }: Target, config: string | object): string | object | undefined {
   if (typeof config === 'string') return config
-  const fields = diffConfig(Object.values(protocol.definition.configs)[0]!, config)
-  return isLosslessJson(fields) ? fields : undefined
+  const { configs } = protocol.definition
+  const first = Object.values(configs)[0]!
+  const fields = diffConfig(first, config)
+  // `config` is JSON already, so only the failing configuration shows that a field holds, say, an Immutable set.
+  const before = typeof failing === 'string' ? configs[failing]! : { ...first, ...failing }
+  const wasJson = Object.keys(fields).every((name) => isLosslessJson(Reflect.get(before, name) ?? null))
+  return wasJson && isLosslessJson(fields) ? fields : undefined
 }

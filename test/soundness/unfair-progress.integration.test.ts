@@ -55,7 +55,7 @@ export const timers = suite(model, [eventually('done', ({ nodes }) => nodes.node
 test('a timer beyond its bound is not covered because one of its outcomes was seen', async () => {
   const source = nodeWith('choose({ finish, fail: again(state) })', 1)
   const { stdout } = await quickly(`exhaust ${fileWith(source, 'model.ts')} --no-database`)
-  expect(stdout).toMatch(/done +eventually +passed\n.*liveness beyond timeout ≤ 1, where runs still wait/s)
+  expect(stdout).toMatch(/done +eventually +passed\n.*liveness in runs that need more than 1\s+timeout/s)
 })
 
 test('a continued run that reaches neither the goal nor a cycle is probed', async () => {

@@ -44,10 +44,7 @@ describe('the explorer', () => {
     await begins.getByLabel('crash').fill('∞')
     await begins.getByLabel('crash').press('Tab')
     await begins.getByRole('button', { name: 'Start at the initial states' }).click()
-    await soon(() => tree(page)).toEqual([
-      'main ✗ nobody comes to three @5',
-      'A from the initial states ✓ holds, 0 steps',
-    ])
+    await soon(() => tree(page)).toEqual(['main ✗ nobody comes to three @5', 'A from the initial states 0 steps'])
     expect(await stepOf(page)).toBe('step 0 of 0')
     expect(await page.locator('.target').textContent()).toBe('toy/hasty')
     expect(await page.locator('.standing').textContent()).toMatch(

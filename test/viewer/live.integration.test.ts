@@ -54,8 +54,8 @@ describe('the page of an explorer', () => {
       async ({ page, complaints, requests }, address) => {
         await soon(() => page.locator('.choices .choice').count()).toBeGreaterThan(1)
         expect(await page.locator('.explorer').count()).toBe(1)
-        expect(await page.locator('h1').textContent()).toContain('holds so far')
-        expect(await tree(page)).toEqual(['main ✓ holds, 0 steps'])
+        expect(await page.locator('h1').textContent()).toMatch(/^\? .* has no verdict yet$/)
+        expect(await tree(page)).toEqual(['main 0 steps'])
         // All lanes are drawn from the start, and there is no schedule to resume.
         expect(await page.locator('.heads .head:not(.time)').count()).toBe(5)
         expect(await page.locator('.choices .then').count()).toBe(0)

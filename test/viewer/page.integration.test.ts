@@ -219,6 +219,14 @@ describe('the page of a history', () => {
     expect(await stuck.count()).toBe(1)
     expect(await stuck.locator('title').textContent()).toMatch(/read x = nil/)
     expect(await page.locator('.ring-edge text').allTextContents()).toEqual(['same client', 'value', 'value'])
+    expect(await page.locator('.why .ring').count()).toBe(1)
+    expect(await textOf(page, '.change .command')).toContain(`--config '{"reads":"write-back"}'`)
+    // At 1,440 by 900, all nine steps are in view.
+    const box = async (selector: string) => (await page.locator(selector).boundingBox())!
+    const [heads, foot, last] = [await box('.heads'), await box('.diagram .foot'), await box('.row.violated')]
+    expect(await stepOf(page)).toBe(9)
+    expect(last.y - 8 * last.height).toBeGreaterThanOrEqual(heads.y + heads.height - 1)
+    expect(last.y + last.height).toBeLessThanOrEqual(Math.min(900, foot.y + 1))
     // Random continuations were precomputed for every step.
     const steps = await stepOf(page)
     expect(await page.locator('.strip .doom').count()).toBe(steps + 1)

@@ -93,7 +93,7 @@ describe('a page with its model in it', () => {
     const begins = page.getByRole('form', { name: 'Where runs begin' })
     await begins.getByLabel(/^variant/).selectOption('')
     await begins.getByRole('button', { name: 'Start at the initial states' }).click()
-    await soon(() => tree(page)).toContain('A from the initial states ✓ holds, 0 steps')
+    await soon(() => tree(page)).toContain('A from the initial states 0 steps')
     expect(await page.locator('.target').textContent()).toBe('raft')
     const runs = page.getByRole('form', { name: 'Random runs' })
     await runs.getByLabel(/until/).selectOption('steps')

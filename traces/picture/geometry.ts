@@ -4,7 +4,9 @@ import type { Point } from './mark.js'
 import type { Folding } from './rows.js'
 import { wrappedToWidth } from './widths.js'
 
-const ROW_MIN = 42
+/** The two lines of a caption. A page keeps its rows tight, because the window limits its height. */
+export const PAGE_ROW_MIN = 40
+const PICTURE_ROW_MIN = 42
 const ROW_MAX = 58
 export const GUTTER = 56
 const GAP_MIN = 54
@@ -74,7 +76,8 @@ export class Geometry {
     this.width = Math.max(GUTTER + this.lanesWidth, this.wordsLeft + this.wordsWidth)
     this.summaryLines = heights === undefined ? summaryLinesOf(report, this.wordsWidth - WORDS_PADDING) : 1
     const extra = (this.summaryLines - 1) * SUMMARY.line
-    this.row = this.isStacked ? STACKED.row + extra : Math.max(ROW_MIN + extra, Math.min(ROW_MAX, each))
+    const least = heights === undefined ? PAGE_ROW_MIN : PICTURE_ROW_MIN
+    this.row = this.isStacked ? STACKED.row + extra : Math.max(least + extra, Math.min(ROW_MAX, each))
     this.#tops = heights && prefixSums(heights)
   }
 

@@ -1,5 +1,6 @@
 /** The root component of a trace page: the explanation, the diagram and the side panel. */
 
+import { PAGE_ROW_MIN } from '../picture/geometry.js'
 import { Controls } from './controls.js'
 import { Diagram } from './diagram/diagram.js'
 import { PageHeader } from './header.js'
@@ -14,9 +15,12 @@ import { SidePanel } from './side-panel.js'
 import { useFixedBottom } from './stable-layout.js'
 import type { TraceView } from './view.js'
 
+/** The pixels that the panel of the run needs besides its steps: margins, controls, the names of the lanes and the legend. */
+const RUN_FRAME_HEIGHT = 200
+
 export function App({ view }: { view: TraceView }) {
   const other = view.isSideBySide.value && !view.isTable.value ? otherRunOf(view) : undefined
-  const top = useFixedBottom<HTMLDivElement>()
+  const top = useFixedBottom<HTMLDivElement>(RUN_FRAME_HEIGHT + view.report.steps.length * PAGE_ROW_MIN)
   return (
     <>
       <PageHeader view={view} />

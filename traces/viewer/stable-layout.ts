@@ -12,9 +12,10 @@ export function keepInPanel(element: Element | null | undefined): void {
 
 /**
  * Pins an element's lower edge at its first position for the current window width, so that nothing below it moves.
- * Longer content scrolls inside it, and a taller header shrinks it.
+ * Longer content scrolls inside it, and a taller header shrinks it. It leaves `wantedBelow` pixels of the window to
+ * what follows, if it can do so and remain readable.
  */
-export function useFixedBottom<Fixed extends HTMLElement>(): RefObject<Fixed | null> {
+export function useFixedBottom<Fixed extends HTMLElement>(wantedBelow: number): RefObject<Fixed | null> {
   const fixed = useRef<Fixed>(null)
   useLayoutEffect(() => {
     const element = fixed.current!
@@ -25,7 +26,9 @@ export function useFixedBottom<Fixed extends HTMLElement>(): RefObject<Fixed | n
       if (width !== window.innerWidth) {
         element.style.height = ''
         width = window.innerWidth
-        together = heightOf(header) + heightOf(element)
+        const room = window.innerHeight - wantedBelow - element.getBoundingClientRect().top - window.scrollY
+        const yields = width >= WIDE_PAGE_MIN && room >= READABLE_HEIGHT_MIN
+        together = heightOf(header) + Math.min(heightOf(element), yields ? room : Infinity)
       }
       element.style.height = `${Math.max(HEIGHT_MIN, together - heightOf(header))}px`
     }
@@ -39,6 +42,10 @@ export function useFixedBottom<Fixed extends HTMLElement>(): RefObject<Fixed | n
 
 /** Minimum height in pixels: a heading and two lines. */
 const HEIGHT_MIN = 64
+/** A heading and ten lines. */
+const READABLE_HEIGHT_MIN = 250
+/** As in the style sheet. On a narrower page, the explanation is so tall that most of it would be hidden. */
+const WIDE_PAGE_MIN = 1280
 
 /** Returns a ref and calls `onChange` whenever its element's width changes. */
 export function useWidth<Box extends HTMLElement>(first: number, onChange: (width: number) => void) {

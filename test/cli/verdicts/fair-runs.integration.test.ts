@@ -129,7 +129,7 @@ test('leadsTo is not proved if a bound cut a run in which nothing was pending', 
   const property =
     "leadsTo('counts', ({ nodes }) => nodes.node.every(({ n }) => n === 0), ({ nodes }) => nodes.node.some(({ n }) => n > 0))"
   const { text } = await results(timers("again(state.set('n', state.n + 1))", property), 'exhaust')
-  expect(text).toMatch(/counts leadsTo passed .*liveness beyond timeout ≤ 2 .*Nothing is proved/)
+  expect(text).toMatch(/counts leadsTo passed .*liveness in runs that need more than 2 timeouts .*Nothing is proved/)
 })
 
 test('a result states its clock, reliable roles and network', async () => {
@@ -274,7 +274,9 @@ const view = { name: 'relative', base: ({ nodes }) => nodes.node[0].term, node: 
 const leads = ({ nodes }) => nodes.node[0].leads
 export const checks = suite(model, [leadsTo('leads again', (state) => !leads(state), leads, { view })])`
   for (const command of ['exhaust', 'check --runs 10'])
-    expect((await results(source, command)).text).toMatch(/leadsTo passed .*liveness beyond timeout ≤ 3/)
+    expect((await results(source, command)).text).toMatch(
+      /leadsTo passed .*liveness in runs that need more than 3 timeouts/,
+    )
 })
 
 /** A sender whose greetings may all be lost. It gives up once `isLate` holds. */

@@ -72,7 +72,7 @@ test('check searches for lassos, and states the bounds of a pass', async () => {
     /eventually decides.* leadsTo\s+passed up to 5,000 states .*cut off while still waiting in/,
   )
   expect(bounded.stdout.replace(/\s+/g, ' ')).toMatch(
-    /Not checked .*liveness beyond 5,000 states .*where runs still wait/,
+    /Not checked .*liveness beyond 5,000 states .*in runs that need more than 2 timeouts/,
   )
   const violated = await quickly(['check', ...DUEL.slice(1), '--runs', '1'])
   expect(violated.code).toBe(1)

@@ -27,7 +27,8 @@ describe('valueWords', () => {
       },
       '{a→1, b→{2, 3}}',
     ],
-    [{ $map: [] }, '{}'],
+    [{ $map: [] }, '{→}'],
+    [{ $set: [] }, '{}'],
     [{ $map: 'not a map' }, "{$map 'not a map'}"],
     [{ x: 1, y: null }, '{x 1, y ∅}'],
     [{ type: 'prepare' }, 'prepare'],
@@ -135,6 +136,15 @@ describe('operationWords', () => {
   it('lists the micro-operations of a transaction', () => {
     expect(operationWords({ f: 'txn', value: txn }, limit(40))).toBe('txn r x → [1], append y 2')
     expect(operationWords({ f: 'txn', value: txn }, limit(16))).toBe('txn r x → [1], …')
+  })
+
+  it('shows that a read found nothing, once the transaction has completed', () => {
+    const value = [
+      ['r', 'x', null],
+      ['r', 'y', 2],
+    ]
+    expect(operationWords({ f: 'txn', value }, limit(40), true)).toBe('txn r x → nil, r y → 2')
+    expect(operationWords({ f: 'txn', value: value.slice(0, 1) }, limit(40))).toBe('txn r x')
   })
 
   it('does not mistake other values for transactions', () => {

@@ -12,6 +12,8 @@ test.each<[StateJson, string]>([
   [{ type: 'vote', granted: true }, 'vote(granted true)'],
   [{ type: 'ping' }, 'ping'],
   [{ $map: [['x', 1]] }, '{x→1}'],
+  [{ $map: [] }, '{→}'],
+  [{ $set: [] }, '{}'],
   [{ $set: ['a', 'b'] }, '{a, b}'],
   [[1, [2]], '[1, [2]]'],
   [{ f: 'write', key: 'x', value: 1 }, 'write x 1'],
