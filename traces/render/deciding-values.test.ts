@@ -50,6 +50,6 @@ test('NEEDS names a choice, which does not look like a timer', () => {
 })
 
 test('a composite key in a path is formatted as a value', () => {
-  expect(pathWords(['rows', '{"after":{"$map":[]},"value":1}'])).toBe('rows.{after {}, value 1}')
+  expect(pathWords(['rows', '{"after":{"$map":[]},"value":1}'])).toBe('rows.{after {→}, value 1}')
   expect(pathWords(['rows', '{x'])).toBe('rows.{x')
 })
