@@ -52,8 +52,8 @@ test('the Python participant fails alike on one and two workers, and its failure
   expect(replay()).toMatchObject({ status: 1, text: expect.stringContaining('still fails') })
   edit('if self.logs_vote:', 'if True:')
   expect(replay()).toMatchObject({ status: 0, text: expect.stringContaining('no longer fails') })
-  expect(faultline('check commit.check.ts --config buggy --runs 50 --workers 1').text).toContain(
-    'no longer fails: removed',
+  expect(faultline('check commit.check.ts --config buggy --runs 50 --workers 1').text).toMatch(
+    /no\s+longer\s+fails:\s+removed/,
   )
 })
 

@@ -65,7 +65,7 @@ export function describeStarter(app: string): void {
       expect(replayed.stdout).toContain("reproduced: 'no write is carried out twice' is violated")
       edit(to, from)
       const again = await succeeds(sh(app, fixed!))
-      expect(again.stdout.match(/no longer fails: removed/g)).toHaveLength(2)
+      expect(again.stdout.match(/no\s+longer\s+fails:\s+removed/g)).toHaveLength(2)
       expect(readdirSync(join(app, '.faultline'))).toEqual(['witnesses'])
     })
 

@@ -41,7 +41,9 @@ describe('check --report', () => {
     const cwd = folder()
     for (const [name, text] of Object.entries((await checkedOnce()).pages)) writeFileSync(join(cwd, name), text)
     const { page, complaints, requests } = await opened(join(cwd, 'index.html'))
-    expect(await page.locator('h1').textContent()).toMatch(/^✗ Failed: snapshot-isolation \(write-skew\) violates /)
+    expect(await page.locator('h1').textContent()).toMatch(
+      /^✗ Found \d+ violations? in snapshot-isolation \(write-skew\), /,
+    )
     expect([complaints, requests]).toEqual([[], []])
     expect(await page.locator('.group li').first().textContent()).toContain('violated')
     expect(await page.locator('.passes li:visible').count()).toBe(0)

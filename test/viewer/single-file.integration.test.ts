@@ -34,7 +34,7 @@ test.each([
   expect([code, await page.title()]).toEqual([1, expect.stringContaining(property!)])
   const [tab] = await Promise.all([page.waitForEvent('popup'), page.click('text=All results of this check')])
   await tab.waitForSelector('.surprises a[href^="blob:"]')
-  expect([await tab.textContent('h1'), complaints]).toEqual([expect.stringMatching(/^✗ Failed: /), []])
+  expect([await tab.textContent('h1'), complaints]).toEqual([expect.stringMatching(/^✗ (Failed:|Found) /), []])
   await tab.close()
 })
 

@@ -166,8 +166,12 @@ test('the exit code, text, JSON, JUnit, page and Vitest agree', async () => {
     expect(run.summary.exitCode).toBe(code)
 
     const text = textOf(run, mix.quiet)
-    const headlines = text.match(/^\S (Passed|Failed|Unknown|Stopped by an error)/gm)
-    expect(headlines).toEqual([HEADLINES[code]])
+    const headlines = text.match(/^\S (Passed|Failed|Found|Unknown|Stopped by an error)/gm)
+    const isOnlyKnown =
+      code === 1 && !mix.expected && /known for (this design|these designs)/.test(text.replaceAll(/\s+/g, ' '))
+    expect(headlines).toEqual([isOnlyKnown ? '✗ Found' : HEADLINES[code]])
+    if (isOnlyKnown)
+      expect(run.summary.targets.filter(({ isCounted }) => isCounted).flatMap(({ violated }) => violated)).toEqual([])
 
     const json = checkJson(run.outcomes, run.context, run.summary)
     const byVerdict = { valid: true, invalid: false, unknown: null }[json.verdict]

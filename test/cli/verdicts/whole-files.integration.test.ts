@@ -55,7 +55,7 @@ test('an unexpected violation is drawn once; other results get one line each, an
     "✗ Failed: counting (repeated) violates 'nothing is counted twice'.\n  Expected: counting (repeated-twice) violates",
   )
   const { stdout: verbose } = await check(FILE, '--verbose')
-  expect(verbose).toMatch(/violated, expected: .*: nobody looks whether a message came before\n/)
+  expect(verbose).toMatch(/violated, expected: .*: nobody looks whether a\n {8}message came before\n/)
   expect(verbose).toMatch(/✓ counts-double\s+planted bug caught by 'nothing is counted twice'/)
   expect(verbose).toMatch(/✓ never-counts\s+planted bug caught by 'the first server counts both' .*found by search/)
   expect(verbose).toContain("'the first server counts both' proved")
