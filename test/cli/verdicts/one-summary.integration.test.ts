@@ -169,7 +169,8 @@ test('the exit code, text, JSON, JUnit, page and Vitest agree', async () => {
     const headlines = text.match(/^\S (Passed|Failed|Found|Unknown|Stopped by an error)/gm)
     const isOnlyKnown =
       code === 1 && !mix.expected && /known for (this design|these designs)/.test(text.replaceAll(/\s+/g, ' '))
-    expect(headlines).toEqual([isOnlyKnown ? '✗ Found' : HEADLINES[code]])
+    const headline = isOnlyKnown ? '✗ Found' : HEADLINES[code]!
+    expect(headlines).toEqual([headline])
     if (isOnlyKnown)
       expect(run.summary.targets.filter(({ isCounted }) => isCounted).flatMap(({ violated }) => violated)).toEqual([])
 
@@ -180,7 +181,7 @@ test('the exit code, text, JSON, JUnit, page and Vitest agree', async () => {
     const [, failures, errors] = /<testsuites .*failures="(\d+)" errors="(\d+)"/.exec(checkJunit(run))!.map(Number)
     expect([failures! > 0, failures! + errors! > 0]).toEqual([code === 1, code !== 0])
 
-    expect(headingHtml(run.summary).replace(/<.*?>/g, '').slice(0, HEADLINES[code]!.length)).toBe(HEADLINES[code])
+    expect(headingHtml(run.summary).replace(/<.*?>/g, '').slice(0, headline.length)).toBe(headline)
 
     if (mix.expected && mix.project !== 'broken') expect(await passesInVitest(run)).toBe(code === 0)
   }
