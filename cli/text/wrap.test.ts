@@ -24,6 +24,13 @@ test('a column beyond the middle would leave too little room, so the line contin
   ])
 })
 
+test('a note on configurations is wrapped in a pipe too', () => {
+  expect(fitted('note: raft (duel): two properties are not checked')).toEqual([
+    'note: raft (duel): two',
+    '  properties are not checked',
+  ])
+})
+
 test.each([
   `    to see it: pnpm exec faultline check model.ts --config '{"a":"b c"}'`,
   'Also violated: agreement   (faultline replay trace.json)',

@@ -4,8 +4,11 @@ import type { Style } from './style.js'
 
 /** A command follows a label or a bracket, as in `again: npx faultline replay trace.json`. */
 const HAS_COMMAND = /(: |\()(\w+ ){0,2}faultline [a-z]/
-/** A warning, or the reason for an unknown verdict. */
-const IS_DIAGNOSTIC = /^(warning|note): |\bunknown: /
+/**
+ * A warning, a note on the model, or the reason for an unknown verdict. The notes on configurations that `--verbose`
+ * adds, as in `note: raft (duel): …`, are long lists that call for no action, so they do not count.
+ */
+const IS_DIAGNOSTIC = /^warning: |^note: (?!\S+ \()|\bunknown: /
 /** Indentation, and the columns of a table that precede its last. */
 const LEADING_COLUMNS = /^.* {2}(?! )/
 

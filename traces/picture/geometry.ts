@@ -60,10 +60,7 @@ export class Geometry {
     readonly folding: Folding,
     { width, words = Math.max(WORDS_MIN, width * WORDS_SHARE), height = 0, heights, mayStack = false }: DrawingArea,
   ) {
-    this.foot =
-      4 +
-      STUB.apart *
-        (report.messages.filter(({ sentAt, end }) => end === undefined && sentAt === report.steps.length).length + 1)
+    this.foot = footOf(report)
     const each = Math.floor((height - this.foot) / folding.rows.length)
     const count = Math.max(1, folding.columns)
     const leastWords = WORDS_MIN - 30
@@ -143,6 +140,15 @@ export class Geometry {
 /** Returns the first label that fits, or else the last. Expects the longest first. */
 export function firstFittingLabel(labels: readonly string[], width: number): string {
   return labels.find((label) => label.length * LABEL_CHARACTER <= width) ?? labels.at(-1) ?? ''
+}
+
+/** The room below the last row, for the messages that its step leaves in flight. */
+export function footOf(report: Report): number {
+  return (
+    4 +
+    STUB.apart *
+      (report.messages.filter(({ sentAt, end }) => end === undefined && sentAt === report.steps.length).length + 1)
+  )
 }
 
 function summaryLinesOf({ steps }: Report, width: number): number {

@@ -1,8 +1,8 @@
 /** The root component of a trace page: the explanation, the diagram and the side panel. */
 
-import { PAGE_ROW_MIN } from '../picture/geometry.js'
+import { footOf, PAGE_ROW_MIN } from '../picture/geometry.js'
 import { Controls } from './controls.js'
-import { Diagram } from './diagram/diagram.js'
+import { Diagram, SHORT_RUN_STEPS } from './diagram/diagram.js'
 import { PageHeader } from './header.js'
 import { HelpDialog, type Sign } from './help-dialog.js'
 import { KEYS } from './keys.js'
@@ -16,11 +16,15 @@ import { useFixedBottom } from './stable-layout.js'
 import type { TraceView } from './view.js'
 
 /** The pixels that the panel of the run needs besides its steps: margins, controls, the names of the lanes and the legend. */
-const RUN_FRAME_HEIGHT = 200
+const RUN_FRAME_HEIGHT = 182
+
+/** The explanation makes room for a short run only. A long one is read by scrolling anyway. */
+const heightWantedBy = ({ report }: TraceView): number =>
+  report.steps.length > SHORT_RUN_STEPS ? 0 : RUN_FRAME_HEIGHT + report.steps.length * PAGE_ROW_MIN + footOf(report)
 
 export function App({ view }: { view: TraceView }) {
   const other = view.isSideBySide.value && !view.isTable.value ? otherRunOf(view) : undefined
-  const top = useFixedBottom<HTMLDivElement>(RUN_FRAME_HEIGHT + view.report.steps.length * PAGE_ROW_MIN)
+  const top = useFixedBottom<HTMLDivElement>(heightWantedBy(view))
   return (
     <>
       <PageHeader view={view} />

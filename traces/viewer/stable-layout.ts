@@ -27,7 +27,7 @@ export function useFixedBottom<Fixed extends HTMLElement>(wantedBelow: number): 
         element.style.height = ''
         width = window.innerWidth
         const room = window.innerHeight - wantedBelow - element.getBoundingClientRect().top - window.scrollY
-        const yields = width >= WIDE_PAGE_MIN && room >= READABLE_HEIGHT_MIN
+        const yields = wantedBelow > 0 && width >= WIDE_PAGE_MIN && room >= READABLE_HEIGHT_MIN
         together = heightOf(header) + Math.min(heightOf(element), yields ? room : Infinity)
       }
       element.style.height = `${Math.max(HEIGHT_MIN, together - heightOf(header))}px`
@@ -42,8 +42,8 @@ export function useFixedBottom<Fixed extends HTMLElement>(wantedBelow: number): 
 
 /** Minimum height in pixels: a heading and two lines. */
 const HEIGHT_MIN = 64
-/** A heading and ten lines. */
-const READABLE_HEIGHT_MIN = 250
+/** A heading and nine lines. */
+const READABLE_HEIGHT_MIN = 220
 /** As in the style sheet. On a narrower page, the explanation is so tall that most of it would be hidden. */
 const WIDE_PAGE_MIN = 1280
 

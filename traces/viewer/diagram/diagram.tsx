@@ -32,7 +32,7 @@ import { remarksOn } from './remarks.js'
 
 const MARGIN_ROWS = 6
 /** A wide window shows a run of this length whole. A phone cannot, so it opens the run where the reader begins. */
-const SHORT_RUN_STEPS = 12
+export const SHORT_RUN_STEPS = 12
 
 export function Diagram({ view }: { view: TraceView }) {
   const scroller = useRef<HTMLDivElement>(null)
