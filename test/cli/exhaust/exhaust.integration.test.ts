@@ -257,7 +257,7 @@ test.skipIf(!hasScript)('a terminal gets a progress line, which is erased before
     env: { TERM: 'xterm-256color' },
   })
   expect(stdout.replaceAll('\x1b[', 'ESC')).toMatch(
-    /\rESCK[\d,]+ states · [\d,]+ states\/s · depth \d+ · frontier \d+ · \d+ MB · \d+ s/,
+    /\rESCKbreadth-first search · [\d,]+ states · [\d,]+ states\/s · depth \d+ · (frontier \d+ · )?\d+ s/,
   )
   expect(stdout).toContain('\r\x1b[K\x1b[1mdawdling')
 })

@@ -98,3 +98,15 @@ test.each([undefined, 100])('terminal escapes in a name stay text, with %s colum
     for (const raw of ['\x1b[45m', '\x1b]', '\x07']) expect(stdout, args.join(' ')).not.toContain(raw)
   }
 })
+
+test('a proof says which messages it skips, and whether that was verified', async () => {
+  const check = async (target: string, cwd = folder()) =>
+    (await quickly(`check ${target} --runs 20 --states 20000 --guided 0`, { cwd })).stdout
+  const ignoring = modelWith().replace('init: () => Bank(),', 'init: () => Bank(), obsolete: () => false,')
+  const sentence = 'The proof skips messages that the model declares obsolete'
+  expect(await check('model.ts', projectWith(ignoring))).toContain(`${sentence} (verified).`)
+  expect(await check('model.ts', projectWith(modelWith()))).not.toContain(sentence)
+  expect(await check('quorum-store --config write-all --property linearizable')).toContain(
+    `${sentence} (not verified).`,
+  )
+})

@@ -33,7 +33,7 @@ test('piped output has neither colours nor progress, however long it takes', { t
 })
 
 test.skipIf(!hasScript)(
-  "the README's first report takes at most 50 rows of 80 columns",
+  "the README's first report takes at most 53 rows of 80 columns",
   { tags: ['long'] },
   async () => {
     const command = 'export -f faultline; script -qec "stty cols 80; faultline check quorum-store --no-color" /dev/null'
@@ -43,7 +43,7 @@ test.skipIf(!hasScript)(
       .split('\r\n')
       .map((line) => line.split(`\r${ESCAPE}K`).at(-1)!)
     expect(lines[0]).toContain('VIOLATED: monotonic-reads')
-    expect(lines.reduce((rows, line) => rows + Math.max(1, Math.ceil(line.length / 80)), 0)).toBeLessThanOrEqual(50)
+    expect(lines.reduce((rows, line) => rows + Math.max(1, Math.ceil(line.length / 80)), 0)).toBeLessThanOrEqual(53)
   },
 )
 
