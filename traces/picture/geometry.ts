@@ -4,7 +4,9 @@ import type { Point } from './mark.js'
 import type { Folding } from './rows.js'
 import { wrappedToWidth } from './widths.js'
 
-const ROW_MIN = 42
+/** The two lines of a caption. A page keeps its rows tight, because the window limits its height. */
+export const PAGE_ROW_MIN = 40
+const PICTURE_ROW_MIN = 42
 const ROW_MAX = 58
 export const GUTTER = 56
 const GAP_MIN = 54
@@ -58,10 +60,7 @@ export class Geometry {
     readonly folding: Folding,
     { width, words = Math.max(WORDS_MIN, width * WORDS_SHARE), height = 0, heights, mayStack = false }: DrawingArea,
   ) {
-    this.foot =
-      4 +
-      STUB.apart *
-        (report.messages.filter(({ sentAt, end }) => end === undefined && sentAt === report.steps.length).length + 1)
+    this.foot = footOf(report)
     const each = Math.floor((height - this.foot) / folding.rows.length)
     const count = Math.max(1, folding.columns)
     const leastWords = WORDS_MIN - 30
@@ -74,7 +73,8 @@ export class Geometry {
     this.width = Math.max(GUTTER + this.lanesWidth, this.wordsLeft + this.wordsWidth)
     this.summaryLines = heights === undefined ? summaryLinesOf(report, this.wordsWidth - WORDS_PADDING) : 1
     const extra = (this.summaryLines - 1) * SUMMARY.line
-    this.row = this.isStacked ? STACKED.row + extra : Math.max(ROW_MIN + extra, Math.min(ROW_MAX, each))
+    const least = heights === undefined ? PAGE_ROW_MIN : PICTURE_ROW_MIN
+    this.row = this.isStacked ? STACKED.row + extra : Math.max(least + extra, Math.min(ROW_MAX, each))
     this.#tops = heights && prefixSums(heights)
   }
 
@@ -140,6 +140,15 @@ export class Geometry {
 /** Returns the first label that fits, or else the last. Expects the longest first. */
 export function firstFittingLabel(labels: readonly string[], width: number): string {
   return labels.find((label) => label.length * LABEL_CHARACTER <= width) ?? labels.at(-1) ?? ''
+}
+
+/** The room below the last row, for the messages that its step leaves in flight. */
+export function footOf(report: Report): number {
+  return (
+    4 +
+    STUB.apart *
+      (report.messages.filter(({ sentAt, end }) => end === undefined && sentAt === report.steps.length).length + 1)
+  )
 }
 
 function summaryLinesOf({ steps }: Report, width: number): number {
