@@ -5,7 +5,7 @@ import type { AnyProperty, Suite } from '../../properties/index.js'
 import type { Exhaustive } from '../../properties/internal.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { findTitle, propertyTitle } from '../../traces/index.js'
-import { count, escapeInvisible, withCommas } from '../../traces/render/index.js'
+import { count, escapeInvisible, withCommas, escapeInvisible } from '../../traces/render/index.js'
 import { expectationText, levelsReason, levelsText, partitionLevels, reasonsByConfig } from './expectations.js'
 import { CONFIGS_TITLE } from './list-summary.js'
 import { designSettings } from './settings.js'
@@ -36,10 +36,11 @@ export function protocolText(suite: Suite, flags: OutputFlags): string {
     ([name, field]) => `    ${name.padEnd(26)} ${describeField(field)}${colors.dim(`: ${valuesText(field)}`)}`,
   )
   const { levels, others } = partitionLevels(suite)
+  const titleOf = (property: AnyProperty): string => escapeInvisible(propertyTitle(property))
   const propertyText = (property: AnyProperty) => {
     const { kind, only } = property
     const where = only === undefined ? '' : colors.dim(`  (${only.join(', ')})`)
-    return `    ${kind.padEnd(10)} ${propertyTitle(property)}${property.lemma ? ' [lemma]' : ''}${where}`
+    return `    ${kind.padEnd(10)} ${titleOf(property)}${property.lemma ? ' [lemma]' : ''}${where}`
   }
   const properties = [
     ...(levels.length === 0 ? [] : [`    ${'history'.padEnd(10)} ${levels.map(({ name }) => name).join(', ')}`]),
@@ -54,12 +55,12 @@ export function protocolText(suite: Suite, flags: OutputFlags): string {
     }),
     ...others.flatMap((property) =>
       reasonsByConfig(suite, property, 'violated').map(
-        ([config, why]) => `    ${config}: '${propertyTitle(property)}' is violated: ${why}`,
+        ([config, why]) => `    ${config}: '${titleOf(property)}' is violated: ${why}`,
       ),
     ),
     ...suite.properties.flatMap((property) =>
       reasonsByConfig(suite, property, 'may-be-violated').map(
-        ([config, why]) => `    ${config}: '${propertyTitle(property)}' may be violated: ${why}`,
+        ([config, why]) => `    ${config}: '${titleOf(property)}' may be violated: ${why}`,
       ),
     ),
   ]

@@ -122,8 +122,10 @@ test('a correct model spends its work, and far less of it if the configurations 
 })
 
 test('finds a run after which the protocol retries for ever', () => {
-  const { findings } = search(counter('refuses repetitions'), ['calm', 'lossy'], [countsAll])
-  expect(findings.map(({ config, confirm }) => [config, confirm()])).toEqual([['lossy', ['counts all']]])
+  const isAnswered = finallyHolds('is answered', ({ nodes }) => nodes.front[0].waiting.isEmpty())
+  expect(search(counter(), ['calm', 'lossy'], [isAnswered]).findings).toEqual([])
+  const { findings } = search(counter('refuses repetitions'), ['calm', 'lossy'], [isAnswered])
+  expect(findings.map(({ config, confirm }) => [config, confirm()])).toEqual([['lossy', ['is answered']]])
 })
 
 test('a handler that throws is a finding, whose steps throw again', () => {

@@ -98,8 +98,7 @@ async function searchSuite(
   const { suite } = target
   if (stop.reason() !== undefined) return undefined
   const work = Math.min(plan.firstSearchWork!, WORK_PER_CONFIGURATION * planned.length)
-  const announce = (done: number): void =>
-    reportPhase({ target: target.name, name: 'first search', round: 1, done, total: work })
+  const announce = (done: number): void => reportPhase({ name: `first search of ${target.name}`, done, total: work })
   const configurations = planned.map(({ target: each, plan: { faults } }) => ({
     target: wireTarget({ ...each, properties: promisedPropertiesOf(each) }, faults),
     isGeneral: isGeneral(each),
