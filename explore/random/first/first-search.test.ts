@@ -1,23 +1,30 @@
 import { Record, Set } from 'immutable'
 import { expect, test } from 'vitest'
-import { System, vocabulary } from '../../../kernel/index.js'
-import { always, finallyHolds } from '../../../properties/index.js'
+import { type OpId, System, type ViewOf, vocabulary } from '../../../kernel/index.js'
+import { type AnyProperty, always, finallyHolds } from '../../../properties/index.js'
 import { Judge } from '../../judging/judge.js'
 import { replayPath } from '../guided/path.js'
 import { confirmedViolations, firstSearch } from './first-search.js'
 
-const { role, next, send, complete, setTimer, protocol } = vocabulary()
-const Store = Record({ total: 0, seen: Set<string>() })
-const Front = Record({ sent: 0, waiting: Set<string>() })
+const { role, next, send, complete, setTimer, protocol } = vocabulary<{
+  role: 'front' | 'store'
+  message: { type: 'add'; op: OpId } | { type: 'added'; op: OpId } | { type: 'refused'; op: OpId }
+  operation: { f: 'add' }
+  timer: 'retry'
+  config: { fronts: number; adds: number; faults: { duplication?: number; loss?: number } }
+}>()
+const Store = Record({ total: 0, seen: Set<OpId>() })
+const Front = Record({ sent: 0, waiting: Set<OpId>() })
 const CONFIGS = {
   calm: { fronts: 1, adds: 1, faults: {} },
   busy: { fronts: 3, adds: 2, faults: { duplication: 1 } },
   pair: { fronts: 1, adds: 1, faults: { duplication: 1 } },
+  two: { fronts: 1, adds: 2, faults: {} },
   lossy: { fronts: 1, adds: 1, faults: { loss: 1 } },
 }
 
 /** Fronts forward additions to a store, and repeat them until they are acknowledged. */
-const counter = (bug?: 'counts twice' | 'throws' | 'refuses repetitions') =>
+const counter = (bug?: 'counts twice' | 'throws' | 'refuses a second') =>
   protocol({
     name: 'counter',
     roles: {
@@ -40,11 +47,7 @@ const counter = (bug?: 'counts twice' | 'throws' | 'refuses repetitions') =>
           retry: (state) =>
             state.waiting.isEmpty()
               ? next(state)
-              : next(
-                  state,
-                  ...state.waiting.map((op: string) => send('store', { type: 'add', op })),
-                  setTimer('retry'),
-                ),
+              : next(state, ...state.waiting.map((op) => send('store', { type: 'add', op })), setTimer('retry')),
         },
       }),
       store: role({
@@ -52,10 +55,11 @@ const counter = (bug?: 'counts twice' | 'throws' | 'refuses repetitions') =>
         receive: {
           add(state, { op, from }) {
             const reply = send(from, { type: 'added', op })
+            if (bug === 'refuses a second' && state.total > 0) return next(state, send(from, { type: 'refused', op }))
             if (!state.seen.has(op) || bug === 'counts twice')
               return next(state.merge({ total: state.total + 1, seen: state.seen.add(op) }), reply)
             if (bug === 'throws') throw new Error('repeated')
-            return next(state, bug === 'refuses repetitions' ? send(from, { type: 'refused', op }) : reply)
+            return next(state, reply)
           },
         },
       }),
@@ -65,15 +69,23 @@ const counter = (bug?: 'counts twice' | 'throws' | 'refuses repetitions') =>
     faults: ({ faults }) => faults,
     bounds: ({ faults }) => ({ timeout: faults.loss ? 2 : 0 }),
     workload: ({ fronts, adds }) =>
-      Array.from({ length: fronts }, () => Array.from({ length: adds }, () => ({ f: 'add' }))),
+      Array.from({ length: fronts }, () => Array.from({ length: adds }, () => ({ f: 'add' as const }))),
   })
 
-const sentOf = ({ nodes }): number => nodes.front.reduce((sum: number, { sent }) => sum + sent, 0)
-const countsOnce = always('counts once', (view) => view.nodes.store[0].total <= sentOf(view))
-const countsAll = finallyHolds('counts all', (view) => view.nodes.store[0].total >= sentOf(view))
+type View = ViewOf<ReturnType<typeof counter>>
+
+const sentOf = ({ nodes }: View): number => nodes.front.reduce((sum: number, { sent }) => sum + sent, 0)
+const countsOnce = always<View>('counts once', (view) => view.nodes.store[0]!.total <= sentOf(view))
+const countsAll = finallyHolds<View>('counts all', (view) => view.nodes.store[0]!.total >= sentOf(view))
 const REQUEST = { seed: 1, depth: 60, work: 30_000, undecisive: [] as string[] }
 
-function search(model, configs: string[], properties, request = {}, options = {}) {
+function search(
+  model: ReturnType<typeof counter>,
+  configs: string[],
+  properties: AnyProperty[],
+  request = {},
+  options = {},
+) {
   const configurations = configs.map((config) => ({
     protocol: model,
     options: { config },
@@ -97,7 +109,7 @@ test('finds a bug that only the last configuration shows, and the run is confirm
 })
 
 test('the same steps confirm nothing on a correct model', () => {
-  const [{ path }] = search(counter('counts twice'), ['calm', 'pair'], [countsOnce]).findings
+  const { path } = search(counter('counts twice'), ['calm', 'pair'], [countsOnce]).findings[0]!
   const judge = new Judge(new System(counter(), { config: 'pair' }))
   expect(replayPath(judge.system, path).length).toBe(path.length)
   expect(confirmedViolations(path, [countsOnce, countsAll], judge)).toEqual([])
@@ -122,10 +134,10 @@ test('a correct model spends its work, and far less of it if the configurations 
 })
 
 test('finds a run after which the protocol retries for ever', () => {
-  const isAnswered = finallyHolds('is answered', ({ nodes }) => nodes.front[0].waiting.isEmpty())
-  expect(search(counter(), ['calm', 'lossy'], [isAnswered]).findings).toEqual([])
-  const { findings } = search(counter('refuses repetitions'), ['calm', 'lossy'], [isAnswered])
-  expect(findings.map(({ config, confirm }) => [config, confirm()])).toEqual([['lossy', ['is answered']]])
+  const isAnswered = finallyHolds<View>('is answered', ({ nodes }) => nodes.front[0]!.waiting.isEmpty())
+  expect(search(counter(), ['calm', 'two'], [isAnswered]).findings).toEqual([])
+  const { findings } = search(counter('refuses a second'), ['calm', 'two'], [isAnswered])
+  expect(findings.map(({ config, confirm }) => [config, confirm()])).toEqual([['two', ['is answered']]])
 })
 
 test('a handler that throws is a finding, whose steps throw again', () => {
@@ -135,7 +147,7 @@ test('a handler that throws is a finding, whose steps throw again', () => {
 })
 
 test('an undecisive violation is recorded once, and the search goes on to a decisive one', () => {
-  const staysAtZero = always('stays at zero', (view) => view.nodes.store[0].total === 0)
+  const staysAtZero = always<View>('stays at zero', (view) => view.nodes.store[0]!.total === 0)
   const request = { undecisive: ['stays at zero'] }
   const correct = search(counter(), ['calm', 'pair'], [staysAtZero, countsOnce], request)
   expect([correct.end, correct.findings.map(({ confirm }) => confirm())]).toEqual(['spent', [['stays at zero']]])

@@ -4,7 +4,8 @@
  */
 import type { PathStep } from '../../../explore/random/guided/index.js'
 import { type AnyProtocol, isShipped } from '../../../kernel/index.js'
-import recorded from './recorded-runs.js' with { type: 'json' }
+// biome-ignore lint/correctness/useImportExtensions: the rule would rewrite .json to .js
+import recorded from './recorded-runs.json' with { type: 'json' }
 
 /**
  * By model and configuration. A run is a list of steps, separated by spaces. A step is its position among the enabled events,

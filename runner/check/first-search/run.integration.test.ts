@@ -2,6 +2,7 @@
 import { dirname } from 'node:path'
 import { expect, test } from 'vitest'
 import { faultline, fileWith } from '../../../test/cli/run.js'
+import type { TargetOutput } from '../result.js'
 
 interface ModelParts {
   readonly prelude?: string
@@ -45,7 +46,8 @@ export const checks = suite(counter, [always('counts once', ({ nodes }) => ${pro
 async function check(parts: ModelParts, flags: string) {
   const file = fileWith(modelOf(parts), 'model.mts')
   const { code, stdout } = await faultline(`check model.mts --no-database --json ${flags}`, { cwd: dirname(file) })
-  const targets = Object.fromEntries(JSON.parse(stdout).targets.map((each) => [each.config, each]))
+  const [large, small, last] = JSON.parse(stdout).targets as [TargetOutput, TargetOutput, TargetOutput]
+  const targets = { large, small, last }
   return { code, targets }
 }
 
@@ -60,19 +62,19 @@ test('the result does not depend on the number of workers', async () => {
   const [one, three] = await Promise.all(
     [1, 3].map((workers) => check({ isBuggy: true }, `--quick --workers ${workers}`)),
   )
-  const summaryOf = ({ targets }) =>
+  const summaryOf = ({ targets }: Awaited<ReturnType<typeof check>>) =>
     Object.values(targets).map(({ properties, runs, steps }) => [properties, runs, steps])
-  expect(summaryOf(three)).toEqual(summaryOf(one))
+  expect(summaryOf(three!)).toEqual(summaryOf(one!))
 })
 
 test('it stands in for the guided search of a quick check', async () => {
   const { code, targets } = await check({}, '--quick')
-  expect([code, targets.large.proved, targets.large.guided.steps]).toEqual([0, false, 0])
+  expect([code, targets.large.proved, targets.large.guided!.steps]).toEqual([0, false, 0])
 })
 
 test('a file that cannot be evaluated twice keeps that search, and the probe round of --bail', async () => {
   const prelude = 'await Promise.resolve()'
-  expect((await check({ prelude }, '--quick')).targets.large.guided.steps).toBeGreaterThan(0)
+  expect((await check({ prelude }, '--quick')).targets.large.guided!.steps).toBeGreaterThan(0)
   const { code, targets } = await check({ prelude, isBuggy: true }, '--bail')
   expect([code, targets.last.verdict, targets.large.runs]).toEqual([1, 'invalid', 20])
 })

@@ -1,6 +1,6 @@
 import { Record } from 'immutable'
 import { expect, test } from 'vitest'
-import { vocabulary } from '../../../kernel/index.js'
+import { type ViewOf, vocabulary } from '../../../kernel/index.js'
 import { always, finallyHolds } from '../../../properties/index.js'
 import { suite } from '../../../properties/kinds/suite.js'
 import { createModelPool } from '../../model-worker/index.js'
@@ -10,12 +10,12 @@ import { CHECK_OPTIONS, type CheckFlags } from '../options.js'
 import { runCheck } from '../run.js'
 import { guidedCommand } from '../wording/commands.js'
 
-const { role, next, send, protocol } = vocabulary()
+const { role, next, send, protocol } = vocabulary<{ role: 'ping' | 'pong'; message: { type: 'ball'; count: number } }>()
 const Player = Record({ count: 0 })
 
 /** Two nodes pass a ball until it has been hit `hits` times, so every run has exactly that many steps. */
 function rally(hits: number, throwsAt = -1) {
-  const player = (other: string, serves: boolean) =>
+  const player = (other: 'ping' | 'pong', serves: boolean) =>
     role({
       init: () => (serves ? next(Player(), send(other, { type: 'ball', count: 1 })) : Player()),
       receive: {
@@ -38,7 +38,9 @@ function rally(hits: number, throwsAt = -1) {
   })
 }
 
-const endsAt = (count: number) => finallyHolds('ends', ({ nodes }) => nodes.ping[0].count === count)
+type View = ViewOf<ReturnType<typeof rally>>
+
+const endsAt = (count: number) => finallyHolds<View>('ends', ({ nodes }) => nodes.ping[0]!.count === count)
 
 /** Without a search, only the runs can judge the property. */
 async function check(model: unknown, property: unknown, flags: Partial<CheckFlags> = {}) {
@@ -70,7 +72,7 @@ test('the depth stays if it was given, if the runs end, or if no finally waits f
   const given = await check(rally(250), endsAt(250), { depth: 200, runs: 100 })
   expect([given.depth, given.verdict]).toEqual([undefined, 'unknown'])
   expect((await check(rally(100), endsAt(100))).depth).toBeUndefined()
-  const isCounted = always('is counted', ({ nodes }) => nodes.ping[0].count >= 0)
+  const isCounted = always<View>('is counted', ({ nodes }) => nodes.ping[0]!.count >= 0)
   expect((await check(rally(500), isCounted)).depth).toBeUndefined()
 })
 
