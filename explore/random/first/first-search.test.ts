@@ -74,9 +74,11 @@ const counter = (bug?: 'counts twice' | 'throws' | 'refuses a second') =>
 
 type View = ViewOf<ReturnType<typeof counter>>
 
+const invariant = (name: string, holds: (view: View) => boolean) => always(name, holds) as AnyProperty
+const atTheEnd = (name: string, holds: (view: View) => boolean) => finallyHolds(name, holds) as AnyProperty
 const sentOf = ({ nodes }: View): number => nodes.front.reduce((sum: number, { sent }) => sum + sent, 0)
-const countsOnce = always<View>('counts once', (view) => view.nodes.store[0]!.total <= sentOf(view))
-const countsAll = finallyHolds<View>('counts all', (view) => view.nodes.store[0]!.total >= sentOf(view))
+const countsOnce = invariant('counts once', (view) => view.nodes.store[0]!.total <= sentOf(view))
+const countsAll = atTheEnd('counts all', (view) => view.nodes.store[0]!.total >= sentOf(view))
 const REQUEST = { seed: 1, depth: 60, work: 30_000, undecisive: [] as string[] }
 
 function search(
@@ -134,7 +136,7 @@ test('a correct model spends its work, and far less of it if the configurations 
 })
 
 test('finds a run after which the protocol retries for ever', () => {
-  const isAnswered = finallyHolds<View>('is answered', ({ nodes }) => nodes.front[0]!.waiting.isEmpty())
+  const isAnswered = atTheEnd('is answered', ({ nodes }) => nodes.front[0]!.waiting.isEmpty())
   expect(search(counter(), ['calm', 'two'], [isAnswered]).findings).toEqual([])
   const { findings } = search(counter('refuses a second'), ['calm', 'two'], [isAnswered])
   expect(findings.map(({ config, confirm }) => [config, confirm()])).toEqual([['two', ['is answered']]])
@@ -147,7 +149,7 @@ test('a handler that throws is a finding, whose steps throw again', () => {
 })
 
 test('an undecisive violation is recorded once, and the search goes on to a decisive one', () => {
-  const staysAtZero = always<View>('stays at zero', (view) => view.nodes.store[0]!.total === 0)
+  const staysAtZero = invariant('stays at zero', (view) => view.nodes.store[0]!.total === 0)
   const request = { undecisive: ['stays at zero'] }
   const correct = search(counter(), ['calm', 'pair'], [staysAtZero, countsOnce], request)
   expect([correct.end, correct.findings.map(({ confirm }) => confirm())]).toEqual(['spent', [['stays at zero']]])
