@@ -15,8 +15,8 @@ import { logVerbose } from '../../platform/verbose.js'
 import { awaitJob, SHRINK_GRACE } from '../../workers/deadline.js'
 import type { WorkerPool } from '../../workers/pool.js'
 import type { Stop } from '../../workers/stop.js'
-import type { PlannedTarget } from '../check-targets.js'
 import { needsDirectRuns } from '../direct-runs.js'
+import type { PlannedTarget } from '../planned-targets.js'
 import type { Rerun } from '../saved-failures/rerun.js'
 
 export interface FirstOutcome {

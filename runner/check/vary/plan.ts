@@ -12,9 +12,9 @@ import { selectedNames, selectorFor } from '../../loading/property-selection.js'
 import type { Target } from '../../loading/targets.js'
 import { UsageError, unknownName } from '../../platform/errors.js'
 import { THOROUGH_FACTOR } from '../budgets.js'
-import { type PlannedTarget, plannedTargets } from '../check-targets.js'
 import type { CheckFlags } from '../options.js'
 import { type CheckPlan, checkPlan } from '../plan.js'
+import { type PlannedTarget, plannedTargets } from '../planned-targets.js'
 
 /** A protocol or planted bug, with the properties to check in whichever scenario they apply. */
 export interface VaryTarget extends Target {

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { plannedTargets } from '../../check/check-targets.js'
 import { checkPlan } from '../../check/plan.js'
+import { plannedTargets } from '../../check/planned-targets.js'
 import { partsOfShard, rangeOfShard } from './assignment.js'
 
 test('the ranges of all shards are consecutive whole units that cover every run, and start with the lead', () => {

@@ -2,8 +2,8 @@
  * Divides a check among shards. The division affects only speed: `merge` executes any job that no shard did.
  */
 
-import type { PlannedTarget } from '../../check/check-targets.js'
 import { BATCH_RUNS } from '../../check/phases/runs.js'
+import type { PlannedTarget } from '../../check/planned-targets.js'
 import type { SamplingPlan } from '../../check/sampling-plan.js'
 import type { Shard } from '../../options/shard.js'
 

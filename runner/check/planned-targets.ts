@@ -1,0 +1,21 @@
+/** Lists the targets of a check, each with the limits that it starts with. A target whose `caughtBy` is not null is a planted bug. */
+import type { Target } from '../loading/targets.js'
+import type { CheckPlan } from './plan.js'
+import type { SamplingPlan } from './sampling-plan.js'
+
+export interface PlannedTarget {
+  readonly target: Target
+  readonly plan: SamplingPlan
+}
+
+export function plannedTargets(checkPlan: CheckPlan): PlannedTarget[] {
+  return checkPlan.groups.flatMap((group) => {
+    const { targets, isWholeSuite, shareOf, sampling = checkPlan.sampling, planted = sampling } = group
+    const sharing = targets.filter(({ caughtBy }) => caughtBy === null)
+    return targets.map((target) => {
+      if (target.caughtBy === null) return { target, plan: shareOf?.(target, sharing) ?? sampling }
+      // Unless a planted bug is named for a full report, catching it is enough.
+      return { target, plan: isWholeSuite || planted.expectationsOnly ? { ...planted, untilCaught: true } : planted }
+    })
+  })
+}

@@ -1,0 +1,163 @@
+/**
+ * One target among the others of a check. `TargetCheck` knows only its own target. This adds what depends on the others: its share of
+ * the effort, what the first search of its suite found, and the place of its counterexamples in the output.
+ */
+import { addCode } from '../causes/add-code.js'
+import { addAdvice } from '../counterexamples/advice.js'
+import type { Target } from '../loading/targets.js'
+import type { WorkerPool } from '../workers/pool.js'
+import type { Stop } from '../workers/stop.js'
+import { withBackgroundBudgets } from './background-budgets.js'
+import { breaksContract, hasUnexpectedViolation } from './bail.js'
+import type { CheckInputs } from './check-state.js'
+import type { DetailSelector, ViolationsSoFar } from './early-violations.js'
+import type { FirstOutcome } from './first-search/run.js'
+import { type CheckPlan, isListedGroup } from './plan.js'
+import type { PlannedTarget } from './planned-targets.js'
+import type { ProgressCounter } from './progress-counter.js'
+import { recheckBudgetOf, type SamplingPlan } from './sampling-plan.js'
+import type { Rerun } from './saved-failures/rerun.js'
+import { storeUnshrunkRuns } from './saved-failures/update.js'
+import { type RoundResult, TargetCheck } from './target-check.js'
+import { ViolationQueue } from './violation-queue.js'
+
+/** What all targets of a check have in common. */
+export interface CheckSession {
+  readonly pool: WorkerPool
+  readonly stop: Stop
+  readonly checkPlan: CheckPlan
+  readonly progress: ProgressCounter
+  readonly selectDetails: DetailSelector
+  /** Whether anyone listens for violations before the check ends. */
+  readonly reportsEarly: boolean
+  /** The results of replaying the saved failures. */
+  readonly saved: ReadonlyMap<Target, readonly Rerun[]>
+  /** In the order of the plan. */
+  readonly targets: readonly ScheduledTarget[]
+  /** A suite is added before any of its targets has a round. */
+  readonly firstOutcomes: ReadonlyMap<Target['suite'], FirstOutcome>
+  /** The suites in which a target has asked for the extra round after a violated lemma. */
+  readonly lemmaRounds: Set<Target['suite']>
+}
+
+/** Whether `--bail` ends the whole check with this result. */
+export const endsCheck = ({ sampling }: CheckPlan, { outcome }: RoundResult): boolean =>
+  sampling.bail === true && hasUnexpectedViolation(outcome.properties)
+
+export class ScheduledTarget {
+  readonly target: Target
+  readonly queue: ViolationQueue
+  /** Its limits for the next round, if it shares them with the other configurations of its file. */
+  share: SamplingPlan | undefined
+  /** Whether another configuration of its model has broken the contract in an earlier round. */
+  hasModelFailed = false
+  /** Of the last round that was accepted. A round that `--bail` abandoned leaves none. */
+  result: RoundResult | undefined
+  readonly #plan: SamplingPlan
+  #started:
+    | { readonly check: TargetCheck; readonly ownPlan: SamplingPlan; readonly followsFirstSearch: boolean }
+    | undefined
+
+  constructor(
+    private readonly session: CheckSession,
+    { target, plan }: PlannedTarget,
+    private readonly position: number,
+  ) {
+    this.target = target
+    this.#plan = plan
+    this.queue = new ViolationQueue(plan, (found, onCode) => this.#withDetails(found, onCode))
+  }
+
+  get isFinished(): boolean {
+    return this.result?.isFinished === true
+  }
+
+  /** Whether a property other than a lemma is unexpectedly violated. That is never so in a planted bug. */
+  get hasFailed(): boolean {
+    return this.target.caughtBy === null && breaksContract(this.result?.outcome.properties ?? [])
+  }
+
+  async nextRound(): Promise<RoundResult> {
+    const { pool, stop, checkPlan, progress } = this.session
+    const isFirstRound = this.#started === undefined
+    this.#started ??= await this.#start()
+    const { check, ownPlan, followsFirstSearch } = this.#started
+    // A target whose limits were scaled to the cost of its simulation keeps them, even if its share grows.
+    const limits = isFirstRound || ownPlan !== this.#plan ? ownPlan : (this.share ?? ownPlan)
+    const plan = { ...limits, followsFirstSearch }
+    const result = await check.nextRound(plan, this.hasModelFailed)
+    const { outcome, isFinished } = result
+    if (checkPlan.usesDatabase && (isFinished || endsCheck(checkPlan, result)))
+      await storeUnshrunkRuns(pool, outcome, plan, stop)
+    const advised = { ...outcome, ...(this.queue.advice && { advice: this.queue.advice }) }
+    if (!isFinished) return { ...result, outcome: advised }
+    const final = await this.#withDetails(advised)
+    progress.addFinished()
+    return { ...result, outcome: final }
+  }
+
+  async #start() {
+    const { target, session } = this
+    const { pool, stop, checkPlan, progress } = session
+    const { usesDatabase, isOverview, shardFindings } = checkPlan
+    const first = target.caughtBy === null ? session.firstOutcomes.get(target.suite) : undefined
+    // A first search that ended at a finding left the rest of its work undone. That is harmless if the finding was confirmed, since the
+    // model has failed then. If it was not, this target must make up for that work with its own searches.
+    const followsFirstSearch = first !== undefined && (first.isSpent || this.hasModelFailed)
+    const ownPlan = await withBackgroundBudgets(pool, target, this.#plan, stop)
+    const isListed = checkPlan.groups.some((group) => isListedGroup(group, checkPlan) && group.targets.includes(target))
+    const inputs: CheckInputs = {
+      pool,
+      stop,
+      target,
+      plan: { ...ownPlan, followsFirstSearch },
+      reruns: session.saved.get(target),
+      firstFindings: first?.findings.get(target),
+      shardFindings: shardFindings?.get(this.position),
+      isFoundElsewhere: (property) => this.#isFoundElsewhere(property),
+      claimLemmaRound: () => this.#claimLemmaRound(),
+      showsPropertyOnce: checkPlan.isTextOnly === true && isListed,
+      // A stored run yields no trace, so it is used only if the report draws no expected violation. The overview stores
+      // none, because nobody is editing the catalogue, and a merge uses none, because it must repeat the jobs of its
+      // shards.
+      storesWitnesses: usesDatabase && this.#plan.expectationsOnly === true && !isOverview && !shardFindings,
+      onBatch: progress.addBatch,
+      onGuided: progress.guidedListener(),
+      onViolations: session.reportsEarly ? (found) => this.queue.add(found) : undefined,
+    }
+    return { check: new TargetCheck(inputs), ownPlan, followsFirstSearch }
+  }
+
+  /** Adds the source code of the steps, and then the advice, to the violations that the report wants them for. */
+  async #withDetails<Found extends ViolationsSoFar>(found: Found, onCode?: (found: Found) => void) {
+    const { pool, stop, selectDetails } = this.session
+    const { hasAdvice, hasCode } = selectDetails(found)
+    const withCode = await addCode(pool, found, stop, hasCode)
+    onCode?.(withCode)
+    return addAdvice(pool, withCode, this.#plan.faults, stop, hasAdvice, recheckBudgetOf(this.#plan))
+  }
+
+  /**
+   * The targets of its suite, itself included. Targets run concurrently, so it first waits until the earlier ones have finished the
+   * round. What it then learns from them does not depend on the number of workers.
+   */
+  async #awaitSuite(): Promise<ScheduledTarget[]> {
+    await this.queue.awaitTurn()
+    return this.session.targets.filter(({ target }) => target.suite === this.target.suite)
+  }
+
+  async #isFoundElsewhere(property: string): Promise<boolean> {
+    const showsViolation = ({ result }: ScheduledTarget): boolean =>
+      result?.outcome.counterexamples.has(property) === true &&
+      hasUnexpectedViolation(result.outcome.properties.filter(({ name }) => name === property))
+    return (await this.#awaitSuite()).some((other) => other !== this && showsViolation(other))
+  }
+
+  async #claimLemmaRound(): Promise<boolean> {
+    const hasSuiteFailed = (await this.#awaitSuite()).some(({ hasFailed }) => hasFailed)
+    const { lemmaRounds } = this.session
+    const isClaimed = lemmaRounds.has(this.target.suite)
+    lemmaRounds.add(this.target.suite)
+    return !isClaimed && !hasSuiteFailed
+  }
+}
