@@ -1,6 +1,8 @@
 /**
- * `--bail`: a check ends at its first unexpected violation. "First" is by the order of the rounds, the targets and their
- * runs, not by time, so the result is the same for any number of workers.
+ * Says which violations end a check or cut it short, and what becomes of the work that is then left undone.
+ *
+ * With `--bail`, a check ends at its first unexpected violation. "First" is by the order of the rounds, the targets and
+ * their runs, not by time, so the result is the same for any number of workers.
  */
 
 import type { PropertyVerdict } from '../../explore/index.js'
@@ -9,14 +11,19 @@ import { isScript } from '../../kernel/base/property-kinds/index.js'
 import type { Target } from '../loading/targets.js'
 import { concludeTarget, noWork, type TargetOutcome } from './target-outcome.js'
 
-/** A property that held so far did not get its full budget, so it is `unknown`. */
+/**
+ * The fact that `--bail` adds to a ledger. A property that held so far did not get all of its work, so it is `unknown`.
+ */
 export const BAIL = {
   type: 'stop',
   by: 'bail',
   reason: 'not checked to the end: --bail stopped at the first violation',
 } as const satisfies LedgerFact
 
-/** A script that is impossible does not count, because it must not end the work on anything else. */
+/**
+ * Whether a property that should hold is violated. A script does not count: it is `invalid` if no run can follow it,
+ * which is no reason to stop looking for violations of the other properties.
+ */
 export const hasUnexpectedViolation = (properties: readonly PropertyVerdict[]): boolean =>
   properties.some((each) => each.verdict === 'invalid' && each.expected === 'holds' && !isScript(each))
 

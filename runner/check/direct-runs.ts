@@ -49,6 +49,7 @@ export function interruptedReport(properties: readonly { readonly name: string }
   const gap = { verdict: 'unknown', cause: 'interrupted', reason } as const
   return {
     doubts: properties.map(({ name }) => ({ property: name, gap, isMisjudged: false })),
+    // It would name the user's functions that gave another result when called directly. None is known to have done so.
     divergent: [],
     warnings: [],
   }
@@ -61,6 +62,10 @@ export function interruptedReport(properties: readonly { readonly name: string }
 export const isMisjudged = (report: DirectReport | undefined, { name }: AnyProperty): boolean =>
   report?.doubts.some((doubt) => doubt.property === name && doubt.isMisjudged) === true
 
+/**
+ * Returns the target without its misjudged properties. They are removed from both of its lists: `notSampled` has the
+ * liveness properties, which are searched separately, and `properties` has the others.
+ */
 export function withoutMisjudged(target: Target, report: DirectReport | undefined): Target {
   const isKept = (property: AnyProperty): boolean => !isMisjudged(report, property)
   if (allProperties(target).every(isKept)) return target

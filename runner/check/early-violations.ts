@@ -1,4 +1,8 @@
-/** The violations that are reported while their target is still being checked. */
+/**
+ * Selects the violations that are reported while their target is still being checked, so that the user can read a
+ * counterexample without waiting for the remaining searches. It also has the types by which the runner hands them to a
+ * report, and by which the report asks for the details that it will show.
+ */
 
 import type { PropertyVerdict } from '../../explore/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
@@ -20,7 +24,7 @@ export interface ViolationsSoFar
 export interface ViolationDetails {
   /** Whether its remedies are rechecked. */
   readonly hasAdvice: (property: PropertyVerdict) => boolean
-  /** Whether its steps get their code. */
+  /** Whether the steps of its trace get the source code that they executed. */
   readonly hasCode: (property: PropertyVerdict) => boolean
 }
 
@@ -36,9 +40,10 @@ export function detailsForDiagram(drawn: string | undefined): ViolationDetails {
 export type ViolationListener = (violations: ViolationsSoFar) => Promise<void>
 
 /**
- * Selects the violations that a report will lead with whatever is found later: the unexpected ones or, once a planted
- * bug is caught, all of them. An expected violation waits, because an unexpected one would take its place. So does
- * that of a lemma, while the contract may still be broken.
+ * Selects the violations that can be printed at once, because nothing that is found later would come before them in the
+ * report. Those are the unexpected ones or, once a planted bug is caught, all of them. An expected violation waits,
+ * because an unexpected one would take its place. Without `--bail`, so does that of a lemma, until the contract is
+ * broken too.
  */
 export function urgentViolations(
   { caughtBy }: Target,

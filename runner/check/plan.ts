@@ -1,4 +1,8 @@
-/** Plans a check: its targets, and the budgets of each group of them. */
+/**
+ * Turns the arguments and flags of a check into its plan: the targets, in groups as they were named, and the limits on
+ * the work of each group. It also rejects mistakes in the arguments, so that they are reported before any search
+ * starts.
+ */
 import { isLiveness } from '../../properties/index.js'
 import { expectApplicableFaults } from '../loading/fault-budgets.js'
 import { resolveProject } from '../loading/project-groups.js'
@@ -10,12 +14,12 @@ import type { CheckFlags, ShardFindings } from './options.js'
 import { planDigest } from './plan-digest.js'
 import { type GroupPlans, groupPlans, largestPlan, type SamplingPlan } from './sampling-plan.js'
 
-/** Without budgets of its own, a group has those of the plan. */
+/** A group without limits of its own has those of `CheckPlan.sampling`. */
 export interface PlannedGroup extends TargetGroup, Partial<GroupPlans> {}
 
 export interface CheckPlan {
   readonly groups: readonly PlannedGroup[]
-  /** The largest budgets of any group. */
+  /** The largest limits of any group. */
   readonly sampling: SamplingPlan
   /** Present if a folder or a pattern was named. */
   readonly checkFiles?: readonly CheckFileOutput[] | undefined
@@ -25,7 +29,7 @@ export interface CheckPlan {
   readonly usesDatabase: boolean
   /** See `CheckFlags`. */
   readonly isTextOnly?: boolean | undefined
-  /** In a merge: by the index of the target. */
+  /** In a merge, what the shards found, by the index of the target. */
   readonly shardFindings?: ReadonlyMap<number, ShardFindings> | undefined
 }
 
@@ -50,6 +54,7 @@ export async function checkPlan(words: readonly string[], flags: CheckFlags): Pr
     const drawsExpected =
       !isListedGroup(group, { isOverview, checkFiles }) &&
       (!flags.expected || group.targets.some(({ caughtBy }) => caughtBy !== null))
+    // If the only output is a report that draws no expected violation, the work of explaining those is saved.
     const effort = flags.isTextOnly && !drawsExpected && { expectationsOnly: true }
     return { ...group, ...groupPlans({ ...flags, ...effort }, group, targets, isOverview) }
   })
@@ -80,6 +85,9 @@ async function resolveGroups(
   return resolveProject(words, flags.project, flags, (word) => resolveTargetGroups([word], flags))
 }
 
+/**
+ * Moves the liveness properties to `notSampled`. A finite run cannot violate them, so they have phases of their own.
+ */
 function separateLiveness(target: Target): Target {
   const { properties } = target
   return {

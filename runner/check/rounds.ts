@@ -1,5 +1,6 @@
 /**
- * Divides the budgets of a target into rounds, so that every phase gets a small share before any gets a large one.
+ * Divides the work on a target into rounds, so that every phase gets a small share before any gets a large one. A bug
+ * that is cheap for one phase to find then does not wait for the others to reach their limits.
  *
  * Random runs and guided searches continue from one round to the next. A breadth-first search starts again with ten times the
  * limit, which repeats about a ninth of its work: keeping the states of every open configuration would take too much memory.
@@ -9,14 +10,17 @@
 import { PHASE_BUDGETS } from './budgets.js'
 import type { SamplingPlan } from './sampling-plan.js'
 
-/** Cumulative limits of a round. */
+/** The limits of a round. They are totals, which include the runs and guided steps of the earlier rounds. */
 export interface RoundLimits {
   readonly runs: number
   readonly states: number
   readonly guidedSteps: number
 }
 
-/** A search with a limit of 0 is skipped, and keeps its earlier result. */
+/**
+ * The plan of a target, with its limits lowered to those of one round. A search whose limit is 0 is skipped in this
+ * round, and keeps its earlier result.
+ */
 export interface Round extends SamplingPlan {
   readonly isFirst: boolean
   readonly isLast: boolean
@@ -24,16 +28,22 @@ export interface Round extends SamplingPlan {
   readonly isProbe?: true
 }
 
-/** For a pure handler. `npm run bench -- phases` measures what each phase finds within these limits. */
+/**
+ * The limits of the first round, for a model with pure handlers. Each later round multiplies them by `ROUND_GROWTH`.
+ * `npm run bench -- phases` measures what each phase finds within these limits.
+ */
 export const FIRST_ROUND: RoundLimits = {
   runs: PHASE_BUDGETS.runs.quick,
   states: PHASE_BUDGETS.search.quick,
   guidedSteps: 4_000,
 }
-/** The probe round has this fraction of those runs, which find most bugs before any search starts. */
+/** The probe round has the runs of the first round divided by this. So few runs already find most bugs. */
 const PROBE_DIVISOR = 5
 export const ROUND_GROWTH = 10
-/** A phase whose whole budget is within this factor of a round's limit gets all of it, rather than start again for little more. */
+/**
+ * If a phase's final limit is within this factor of a round's, it gets the final one at once, rather than start again
+ * for little more.
+ */
 const ROUNDING_FACTOR = 2
 
 /**
@@ -47,13 +57,16 @@ const NO_WORK: RoundLimits = { runs: 0, states: 0, guidedSteps: 0 }
 
 /** Hands out the rounds of one target. Its plan may grow between them, when other targets leave their shares unused. */
 export class RoundSchedule {
-  /** Of the last round; undefined before the first. */
+  /** The limits of the previous round; undefined before the first. */
   #earlier: RoundLimits | undefined
   #scale = 1
   /** The number of rounds so far. */
   rounds = 0
 
-  /** Whether the target has had at most two rounds, which use little of the budgets. */
+  /**
+   * Whether the target has had at most two rounds besides a probe round, and so has used little of its share of the
+   * work.
+   */
   get isEarly(): boolean {
     return this.#scale <= ROUND_GROWTH ** 2
   }
@@ -62,7 +75,10 @@ export class RoundSchedule {
     return { ...this.#nextBudgets(plan), isFirst: this.rounds++ === 0 }
   }
 
-  /** The last round of a target that gets no more of the default budgets. It only completes those that flags gave. */
+  /**
+   * Returns the last round of a target whose work is cut short, because another configuration has failed. The default
+   * limits stay where they are, and only the work that flags asked for is completed.
+   */
   finish(plan: SamplingPlan): Round {
     const earlier = this.#earlier ?? NO_WORK
     const limits = {
@@ -98,7 +114,8 @@ export class RoundSchedule {
     // it is put off.
     const isShortTurn = limits.guidedSteps < Math.min(whole.guidedSteps, FIRST_ROUND.guidedSteps)
     if (plan.guided?.isShared && plan.quick === undefined && isShortTurn) limits.guidedSteps = earlier.guidedSteps
-    // Beyond the second round, the searches find more for their cost than further runs do, and may end in a proof.
+    // Beyond the second round, the searches find more for their cost than further runs do, and may end in a proof. So
+    // the runs stay one round behind for as long as a search still grows.
     const hasLargerSearch = limits.states > earlier.states || limits.guidedSteps > earlier.guidedSteps
     if (plan.endsEarly && scale > ROUND_GROWTH && hasLargerSearch)
       limits.runs = Math.max(earlier.runs, Math.min(limits.runs, (scale * firstRound.runs) / ROUND_GROWTH))

@@ -1,8 +1,11 @@
-/** Counts the work of random runs, where configurations share a budget. Otherwise those with the longest runs would take most of the time. */
+/**
+ * Gives a configuration with long runs fewer of them, if it has only a small share of a file's effort. Shares are
+ * counted in runs, but time goes by steps, so the configurations with the longest runs would otherwise take most of it.
+ */
 import { BATCH_RUNS } from './phases/runs.js'
 import type { SamplingPlan } from './sampling-plan.js'
 
-/** A run counts once for each this many steps, and at least once. */
+/** The length of run that a share allows for. If the runs are twice as long on average, about half as many are made. */
 const STEPS_PER_RUN = 30
 const ROUNDING_RUNS = 100
 

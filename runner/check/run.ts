@@ -1,4 +1,9 @@
-/** The implementation of `check` that the command line, the library and the Vitest adapter share. */
+/**
+ * The implementation of `check` that the command line, the library and the Vitest adapter share. It plans the check,
+ * has the targets checked, adds what is only reported (violations beyond the bounds, and the effects of a change), and
+ * saves the traces. It prints no report: each caller follows the check through a `CheckObserver`, and presents the
+ * result itself.
+ */
 
 import { EffectWatch } from '../change/index.js'
 import { traceSaver } from '../counterexamples/save-traces.js'
@@ -23,7 +28,10 @@ export interface CheckObserver {
   readonly onProgress?: (progress: RunProgress) => void
   /** Called with a target's violations so far, and the paths of their traces, before its outcome. */
   readonly onViolations?: ((violations: ViolationsSoFar, files: ReadonlyMap<string, string>) => void) | undefined
-  /** Default: advice for all, and no code. The expected violations of the catalogue never get advice. */
+  /**
+   * Selects the violations whose remedies are rechecked (advice), and whose steps get their source code. By default,
+   * all get advice and none gets code. The expected violations of the catalogue never get advice.
+   */
   readonly selectDetails?: DetailSelector
   /** Whether the report says what a changed model gained and cost. Default: true. */
   readonly showsChanges?: boolean
@@ -69,7 +77,8 @@ export function runCheck(
     const probed = await withBeyondBounds(pool, plan, declared, stop)
     const outcomes = showsChanges ? await withChanges(pool, plan, probed, stop) : probed
     for (const outcome of outcomes) files.set(outcome, save(outcome))
-    // The database holds only failures, and the next check would replay these within the declared bounds.
+    // A violation beyond the bounds is not a failure of the check, so it is kept out of the database of saved failures.
+    // The next check would replay it within the declared bounds, not the raised ones that it needs.
     const saveBeyond = traceSaver({ ...flags, isOverview: false, database: false })
     for (const { beyondBounds } of outcomes)
       if (beyondBounds !== undefined) files.set(beyondBounds.outcome, saveBeyond(beyondBounds.outcome))

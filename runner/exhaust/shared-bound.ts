@@ -30,7 +30,8 @@ export async function searchWithFallback(target: WireTarget, request: SearchRequ
   const system = new System(protocol, options)
   if (system.freeTimers === undefined || system.cluster.budgets.timeout === Infinity) return search(target, request)
   const shared = { ...target, faults: { ...target.faults, freeTimers: 0 } }
-  // The free search is not expected to finish, so it gets only a limited number of states in which to find a violation.
+  // The free search is not expected to finish, so it only gets a short time in which to find a violation. It borrows
+  // `PROOF_STATES` for its size, which is about a second of search; nothing is proved here.
   if (hasEndlessTimer(system)) {
     const free = await search(target, limitedTo(PROOF_STATES, request))
     return isCutShort(free.report) && free.report.end !== 'stop' ? combined(await search(shared, request), free) : free
@@ -52,6 +53,10 @@ const limitedTo = (states: number, { limits, order, ...request }: SearchRequest)
   disk: undefined,
 })
 
+/**
+ * Whether a limit or an interrupt ended the search before it had an answer. `reached` is an answer too: the search
+ * looked only for a run to one `sometimes`, and found it.
+ */
 const isCutShort = ({ end, error }: SearchReport): boolean =>
   error === undefined && !['complete', 'violation', 'reached'].includes(end)
 

@@ -50,7 +50,10 @@ export interface BaseSearchLimits {
 /** The random runs before the complete search, and after one that did not finish. */
 const FIRST_RUNS = 200
 const LAST_RUNS = 4_000
-/** A run that must be continued to be judged costs about as much as this many others. */
+/**
+ * A finite run shows no lasso or stall by itself: it must be continued, to see whether it can still reach its goal.
+ * That costs about as much as this many plain runs, so proportionally fewer runs are made.
+ */
 export const CONTINUED_RUN_COST = 4
 /**
  * The change may be an optimisation, so the base may need more steps to reach the same violation. Its random runs get
@@ -132,6 +135,10 @@ export class BaseSearch {
     return { status: 'unknown', reason: `the search of ${protocolName(this.base.protocol)} ${ending}` }
   }
 
+  /**
+   * Returns the base's violation in `run`, if it excuses `violation`. It must keep to the conditions, and be no weaker
+   * evidence (`accountsFor`): a stall that is not proved may be no violation at all, so it excuses only another stall.
+   */
   #witnessIn(run: Run, judge: Judge, violation: ViolatingRun, conditions: RunConditions): ViolatingRun | undefined {
     const found = getOrInsert(this.#finders, judge, () => violationFinder(judge, this.property))(run)
     return found && conditions.allowsRun(found.run) && accountsFor(found, violation) ? found : undefined

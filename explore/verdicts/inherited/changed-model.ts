@@ -78,6 +78,11 @@ export class ChangedModel {
     return new System(protocol, { config, faults: { ...budgets, timeout }, ...(workload && { workload }) })
   }
 
+  /**
+   * Whether the violation is worth comparing. `violationIn` finds a stall with a short probe, which may mistake slow
+   * progress for none, so a stall must also withstand a probe of full length. Any other violation is confirmed as it
+   * is.
+   */
   isConfirmed(violation: ViolatingRun): boolean {
     return isConfirmed(violation, this.#judgeOf(violation.run))
   }
@@ -116,6 +121,8 @@ export class ChangedModel {
     const { protocol, budgets, configName } = found.system.cluster
     const failsAt = (run: Run): number | undefined => this.#judgeOf(run).failsAt(run, property)
     const changes = onlyRemovingOperations({
+      // Says which operations may go without changing what the property means. Unless the model declares more, those
+      // are the ones that were never invoked, and none for a `finally`, which may depend on the whole workload.
       operations: operationFreedomOf(property, simplerDeclarationFor(protocol, property)?.operations),
       systemFor: ({ config, workload }) => {
         const options = {
@@ -150,6 +157,7 @@ export class ChangedModel {
       origin,
       unshrunk,
       minimality: isMinimal ? '1-minimal' : 'unshrunk',
+      // `needs` numbers the steps without which the property would hold. In a minimal run, that is all of them.
       ...(isMinimal && { needs: run.choices.map((_, i) => i + 1) }),
     })
   }

@@ -108,6 +108,9 @@ class Comparer {
         status: 'unknown',
         reason: `${protocolName(base.protocol)} runs real code, which is not searched for a comparison`,
       }
+    // `candidates` is present if an edited copy has a property under a new name, and it is uncertain which shipped
+    // property that was. With several there is nothing definite to compare with. A single one is compared, and can
+    // excuse a violation, but cannot show that one is new.
     if (base.candidates !== undefined && base.candidates.length > 1) return { ...result, ...unpaired(base.candidates) }
     const model = getOrInsert(this.#bases, base.protocol, () => new BaseModel(base.protocol, this.sampler.system))
     const search = new BaseSearch(model, base.property, options)
@@ -175,7 +178,9 @@ class Comparer {
 
   /**
    * Changes `applies` to `unknown` where the expectation rests on a setting that the base's handlers read, and the
-   * changed model ignores. `settings.ts` explains why such an expectation excuses nothing.
+   * changed model ignores. For example, stale reads may be expected because R + W ≤ N. If a variant computes its own
+   * quorums and never reads R or W, that reason describes only the base, and the variant's stale read may be a bug of
+   * its own.
    */
   withIgnoredSettings(properties: readonly ComparedProperty[], results: BaseComparison[]): BaseComparison[] {
     if (this.#isRealCode) return results

@@ -21,8 +21,9 @@ import { KINDS } from '../../../kernel/system/index.js'
 import type { Renames } from './renames.js'
 
 /**
- * What a fault hits: the type of its message, or the role of its node. The base need not lose the very same message or
- * node, so any of that type or role will do.
+ * Returns the *victim* of a fault: the type of the message, or the role of the node, that it hits. The base need not
+ * lose the very same message or node, so any of that type or role will do. A fault that hits neither, such as a
+ * partition, has no victim.
  */
 function victimOf({ messages, cluster }: System, event: number, renames?: Renames): string | undefined {
   const { of } = KINDS[kindOf(event)]!
@@ -42,9 +43,12 @@ const roleOfReaction = ({ cluster, locals, reactions }: System, id: number): str
   cluster.nodes[locals.nodeOf(reactions.reaction(id).before)]!.role
 
 /**
- * The outcome that the base takes at a choice which the changed model's run never made. One outcome of such a choice
- * may stand for an outside failure, and nothing says which. So the base must violate the property both with the first
- * outcome and with the last: a failure that did not happen in the run must not excuse it.
+ * The outcome that the base takes at a `choose` which the changed model's run never made.
+ *
+ * For example, the base may choose between a write that succeeds and one that fails, in a role for which the changed
+ * model's run made no choice. A violation that needs the failed write must not excuse that run, in which no write
+ * failed. But nothing says which outcome is the failure. So the base is tried with the first outcome and with the last,
+ * and must violate the property both times.
  */
 export type Fallback = 'first' | 'last'
 
@@ -59,15 +63,20 @@ export interface RunConditionOptions {
 
 export class RunConditions {
   /**
-   * By kind, what each fault hit: a type of message or a role. `undefined` allows a fault of that kind to hit anything.
+   * For each kind of fault, the victim of each one in the run. An `undefined` entry lets the base's fault hit anything.
    */
   readonly #faults = new Map<number, (string | undefined)[]>()
-  /** The kinds of fault that recur forever. */
+  /** The kinds of fault in the cycle of an endless run. They recur forever, so the base may have any number of them. */
   readonly #recurring = new Set<number>()
+  /** The roles that made a choice in the run. */
   readonly #choosingRoles = new Set<string>()
   readonly #fallback: Fallback
+  /** The labels of the outcomes of `choose` that the run took. */
   readonly outcomes = new Set<string>()
-  /** Whether any answer so far depended on the fallback. */
+  /**
+   * Whether the fallback has decided an outcome so far. If so, a violation by the base must be confirmed with the other
+   * one.
+   */
   hasFallenBack = false
 
   constructor(
@@ -135,7 +144,10 @@ export class RunConditions {
     return this.#faults.get(kindOf(event))?.some(matches) ?? false
   }
 
-  /** Like `allowsEvent`, but also counts the faults among the first `length` steps. */
+  /**
+   * Like `allowsEvent`, but refuses a fault if the first `length` steps already have as many of its kind as are
+   * allowed.
+   */
   allowsAfter({ system, choices }: Run, length: number, event: number): boolean {
     const kind = kindOf(event)
     if (!KINDS[kind]!.isFault) return true

@@ -1,7 +1,10 @@
 /**
  * Finds the replaced rules that a counterexample of a variant uses, so that the report of a new anomaly can name the
- * likely cause. It replays the trace with a getter in place of each such rule, which records that a handler has read
- * it.
+ * likely cause. A *rule* is a named constant or function that handlers read from `context.rules`, such as the size of a
+ * quorum, and a variant may replace it instead of a whole handler.
+ *
+ * The trace is replayed with a getter in place of each replaced rule, which records that a handler has read it. A rule
+ * that no step reads cannot have caused the violation. One that is read is only a suspect.
  */
 import { type AnyProtocol, catchModelError, replayExactly, System } from '../../../kernel/index.js'
 import { replacedRules } from '../../../properties/kinds/origin/index.js'

@@ -14,7 +14,11 @@ import { declaredSearch } from '../../exhaustive/declared.js'
 /** A rewritten property may notice the bug a few steps later, so it gets more states than the original needed. */
 const STATES = { perRecordedState: 4, min: 20_000 }
 
-/** False if the search cannot tell, as when the property was adapted to the copy and cannot read the original. */
+/**
+ * Whether the copy's `property` fails to catch the planted bug `variant` of the original suite. The answer is also
+ * false if the search cannot tell, as when the property was adapted to the copy and cannot read the states of the
+ * original.
+ */
 export function missesOriginalBug(
   original: Suite,
   variant: string,
@@ -22,6 +26,8 @@ export function missesOriginalBug(
   shouldStop: () => boolean,
 ): boolean {
   const bug = original.variants.find(({ protocol }) => protocol.variant === variant)
+  // `found` is the result that the suite records for an exhaustive search of this scope. It has a `length` if that
+  // search caught the bug, and `distinct` is the number of states that it needed.
   const scope = bug?.exhaustive.find(({ found }) => found?.length !== undefined)
   if (bug === undefined || scope === undefined || isScript(property)) return false
   const suite = { ...original, properties: [property] }

@@ -48,6 +48,8 @@ export function undecidedFacts(
 ): UndecidedFact[] {
   const isOfState =
     reason !== undefined && (isInvariant(property) || isHistoryProperty(property) || isQuiescenceProperty(property))
+  // A property *withholds* its verdict by reporting that it could not decide a state, or that its pass is vacuous. Only
+  // the first is a fact here. A vacuous pass is a gap of the runs or search that saw it, and more work may close that.
   const [wait, withheld] = [undecidedWaitOf(property, diagnostics), withheldVerdictOf(property, activity)]
   const gaps: Gap[] = [
     ...(isOfState ? [unknownVerdict('undecided', reason)] : []),
@@ -110,6 +112,8 @@ export function factsOfSearch(
 ): LedgerFact[] {
   const { name } = property
   const result = exhaustVerdictOf(property, report, null, interrupted)
+  // `upTo` and `view` qualify a result for liveness, and are passed on to the report: `upTo` has the limits within
+  // which the pass holds, and `view` names the abstraction by which the search for cycles compared states.
   const { verdict, length, reason, upTo, view } = result
   const finding = report?.findings.find((each) => each.property === name)
   const searched = { type: 'searched', property: name, limit, end: report?.end ?? 'stop', view } as const
@@ -121,8 +125,10 @@ export function factsOfSearch(
     // invalid.
     return [searched, { ...witness, ...(verdict === 'invalid' && { verdict }), trace } as WitnessFact]
   }
-  // The only result that is `invalid` without a run, and so has no cause, is a `sometimes` that a complete search never
-  // reached. It is recorded as a gap with the cause `limit`, by which `Ledger.isUnreachable` recognises it.
+  // The only result that is `invalid` without a run is a `sometimes` that a complete search never reached. In the
+  // ledger only a run can make it `invalid`, so this becomes a gap, which needs a cause. It gets `limit`, the cause
+  // that random runs give for a `sometimes` that they did not reach, although no limit ended this search.
+  // `Ledger.isUnreachable` recognises the case by that cause together with the end `complete`.
   const gap = verdict === 'valid' ? undefined : { cause: result.cause ?? 'limit', reason: reason! }
   return [
     {

@@ -33,10 +33,21 @@ export interface RunOrigin {
  *   that was known, which the base may share.
  * - `saved`: a saved failure that still fails.
  * - `stored`: the witness of an expected result in an earlier check, which the current model has confirmed.
+ * - `first`: a run of the first search over all configurations, which the target's own model has confirmed.
  * - `probe`: the continuation of a random run, which proved that the run cannot finish.
  * - `script`: the run of a script, or its continuation.
  */
-export type RunSource = 'comparison' | 'saved' | 'stored' | 'first' | 'run' | 'probe' | 'search' | 'guided' | 'script' | 'shard'
+export type RunSource =
+  | 'comparison'
+  | 'saved'
+  | 'stored'
+  | 'first'
+  | 'run'
+  | 'probe'
+  | 'search'
+  | 'guided'
+  | 'script'
+  | 'shard'
 
 /**
  * A run that some work has found. At first the fact only says how to repeat the run, by `origin.run` or by `path`.
@@ -149,7 +160,7 @@ export interface ScriptFact extends Pick<ScriptResult, 'verdict'>, Partial<Pick<
   readonly property: string
 }
 
-/** The work on the property ended before its budget was spent. */
+/** The work on the property ended before all of the planned work was done. */
 export interface StopFact {
   readonly type: 'stop'
   /** Absent if it concerns all properties. */

@@ -10,17 +10,25 @@ import { factsOfRuns } from './engine-facts.js'
 
 export interface SamplingContext extends PhaseContext {
   readonly sampler: Sampler
-  /** The totals so far. The phase continues from them. */
+  /**
+   * What the runs so far have found, and how many there were. The phase adds to it, and continues with the next run.
+   */
   readonly findings: PropertyFindings
 }
 
 interface RunBudget extends Pick<BatchRequest, 'seed' | 'depth'> {
+  /** The total at which the phase ends, including the runs that `findings` already has. */
   readonly runs: number
+  /** The runs in one batch. The ledger is updated, and the properties are selected again, after each. */
   readonly batchRuns: number
   /** Selects the properties for the next batch, among those without a witness. Selecting none ends the phase. */
   readonly select?: (open: readonly string[]) => readonly string[]
 }
 
+/**
+ * Returns the phase. After each batch it adds the facts of all runs so far, which replace those of fewer runs in the
+ * ledger. So an error in a later batch loses nothing that was found before.
+ */
 export const randomRuns = ({
   seed,
   depth,

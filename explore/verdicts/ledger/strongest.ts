@@ -11,8 +11,16 @@ import type { ComparisonFact, LedgerFact, RunSource, StopFact } from './facts.js
 export type StrongestFacts = { readonly [Fact in LedgerFact as Fact['type']]?: Fact }
 
 /**
- * In each of these lists, an earlier entry is stronger. A new anomaly comes first here, because the report must show it
- * instead of a violation that the base has too.
+ * Decides which run the report shows when several sources have found one (see `RunSource`). In this list and the
+ * following ones, an earlier entry is stronger.
+ *
+ * - `comparison` found a new anomaly, which the report must show instead of a violation that the base has too.
+ * - `saved` and `stored` are runs of an earlier check, so the user keeps seeing the same run until it no longer fails.
+ * - `first` is the finding of the first search. It is printed before any random run is made, and so must stay the
+ *   counterexample if a run finds another.
+ * - `run`, `probe`, `search`, `guided` and `script` are the work of the rounds. Any of them would do, and a fixed order
+ *   makes the choice repeatable. The random runs lead, as they do in a round.
+ * - `shard` is last, so that a merge shows the same run as a check without shards whenever it has found one itself.
  */
 const WITNESS_ORDER: readonly RunSource[] = [
   'comparison',

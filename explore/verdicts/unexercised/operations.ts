@@ -11,6 +11,7 @@ import { namesText, type ObservedActivity, observedStatus, scopeText, type Unexe
 
 export function unexercisedOperations(cluster: Cluster, observations: ObservedActivity): Unexercised[] {
   const common = [...neverSucceeded(cluster, observations), ...neverInvoked(cluster, observations)]
+  // Only real code has a runtime. It is either an implementation behind an adapter, or a simulated program.
   const { runtime } = cluster.protocol.definition
   if (runtime === undefined) return common
   const implementation = implementationOf({ runtime })
@@ -18,6 +19,8 @@ export function unexercisedOperations(cluster: Cluster, observations: ObservedAc
     return [...common, ...silentRoles(cluster, implementation.sendingRoles, observations)]
   return [
     ...common,
+    // Finds real servers that ran no statement, and statements that failed there. A program may swallow such errors,
+    // and would then pass without ever changing its data.
     ...unexercisedStatements(cluster, observations),
     ...neverOverlapped(cluster, observations),
     ...idleRoles(cluster, observations),

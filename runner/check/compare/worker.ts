@@ -1,4 +1,11 @@
-/** The worker's side of `check --against`: loads both protocols, and answers the jobs that `run.ts` sends. */
+/**
+ * The part of `check --against` that runs in a worker: it loads both protocols, and answers the jobs that `run.ts`
+ * sends.
+ *
+ * Finding a difference takes two requests, because many batches run at once and only the earliest finding is worth
+ * shrinking. A `DivergeRequest` asks for a batch of random runs, each of which is replayed on the other protocol, and
+ * its answer only identifies a run on which they differ. A `DivergenceRequest` then has that run repeated and shrunk.
+ */
 
 import { type Scheduler, schedulerNamed } from '../../../explore/index.js'
 import { DivergenceSampler, type DivergeRequest, type DivergeResult } from '../../../explore/random/sample/index.js'
@@ -8,9 +15,11 @@ import { protocolIn } from '../../loading/find-protocol.js'
 import { suitesOf } from '../../loading/targets.js'
 import type { WirePair } from './plan.js'
 
+/** Identifies the random run on which the protocols differed, so that any worker can repeat it. */
 interface DivergenceRequest {
   readonly seed: number
   readonly run: number
+  /** The protocol that made the run, `base` or `variant`. The other one replays it. */
   readonly side: SideName
   readonly depth: number
 }

@@ -1,4 +1,10 @@
-/** Plans the guided search of a check: its budget, and the sequence of searches that `fuzz` runs. */
+/**
+ * Plans the guided search of a target: how many steps it gets, and how they are divided among the *strategies*, which
+ * differ in the states that they save and in how they continue from them.
+ *
+ * No strategy is best for every bug, so by default they take *turns* of growing length, and each turn resumes that
+ * strategy's search. With `--fuzz`, independent searches with different seeds follow each other until the time is up.
+ */
 import { mixA } from '../../../explore/judging/coverage/index.js'
 import type { GuidedRequest, GuidedStrategyName } from '../../../explore/random/guided/index.js'
 import { UsageError } from '../../platform/errors.js'
@@ -8,35 +14,46 @@ import type { CheckFlags } from '../options.js'
 export interface GuidedPlan {
   /** Each gets a search of its own, in this order. */
   readonly strategies: readonly GuidedStrategyName[]
-  /** Steps of the first search. */
+  /** The steps of the search of each of `strategies`. With `fuzz`, the length of each search is a multiple of this. */
   readonly steps: number
   /** The steps of each of `FURTHER_STRATEGIES`, which take turns with that search. Default: 0. */
   readonly furtherSteps?: number
   /** Whether `steps` may grow when other configurations are finished. */
   readonly isShared?: boolean
-  /** Time for each target. Without it, there is only the first search. */
+  /** The time that `fuzz` gives each target. Without it, each strategy gets one search, which `steps` limits. */
   readonly fuzzMs: number | undefined
   /** Whether `guided` or `fuzz` was given. */
   readonly isRequested: boolean
 }
 
-/** About half of the steps of the random runs of a typical protocol. The configurations of a protocol share them. */
+/**
+ * The guided steps that a check gets for each of its random runs, which is about half the length of a typical run. The
+ * configurations of a protocol share them.
+ */
 export const STEPS_PER_RUN = budgetPerRun('guided')
-/** The least that a configuration gets. */
+/** The fewest guided steps per random run that a configuration gets, however many share them. */
 const STEPS_PER_RUN_MIN = 1
-/** Below this the budget would be too small to beat random runs, and the user has asked for a quick check. */
+/**
+ * With fewer runs than this, there is no guided search by default. It would get too few steps to beat random runs, and
+ * the user has asked for a short check.
+ */
 const RUNS_MIN = 2_000
-/** Unit length of the searches of `fuzz` if the runs give no budget. */
+/** The steps of the shortest search of `fuzz`, if the runs are too few for the steps to be derived from them. */
 const FUZZ_STEPS = 250_000
-/** Caps the length of one search of `fuzz`, in units, so that repeating it stays practical. */
+/**
+ * The longest search of `fuzz` has this many times the steps of the shortest, so that repeating a finding stays
+ * practical.
+ */
 const FUZZ_UNITS_MAX = 64
 
 /** These find a bug early or not at all, so they get a small part of the steps, in the first turns. */
 const FURTHER_STRATEGIES: readonly GuidedStrategyName[] = ['conflicts', 'bursts']
 const FURTHER_SHARE = PHASE_BUDGETS.furtherGuided.default / PHASE_BUDGETS.guided.default
-/** A search spends its first steps on learning the model, so a smaller budget is not divided. */
+/**
+ * A search spends its first steps on learning the model. With fewer steps than this, the further strategies get none.
+ */
 const DIVIDED_STEPS_MIN = 20_000
-/** Each later turn doubles the steps so far. */
+/** The steps of the main strategy's first turn. Each later turn doubles its total. */
 const FIRST_TURN_STEPS = 10_000
 
 interface Effort {
@@ -45,9 +62,9 @@ interface Effort {
   readonly isOverview: boolean
   /** Targets that share the `fuzz` duration. */
   readonly targets: number
-  /** Configurations of the protocol that share the default budget. Default: 1. */
+  /** The configurations of the protocol that share the default steps. Default: 1. */
   readonly configurations?: number
-  /** Multiplies an explicit budget. */
+  /** The factor of `thorough`. It multiplies the steps that `guided` gives; `runs` includes it already. */
   readonly factor: number
   /** The cost of a step, relative to a pure handler's. Default: 1. */
   readonly cost?: number
@@ -64,9 +81,10 @@ export function guidedPlan(
   const byRuns = isOverview || runs * cost < RUNS_MIN ? 0 : runs * perRun
   const steps = guided === undefined ? byRuns || (isRequested ? Math.ceil(FUZZ_STEPS / cost) : 0) : guided * factor
   if (steps === 0) return undefined
-  // Each worker takes one target at a time.
+  // Each worker takes one target at a time, so the time of `fuzz` is divided by the number of targets per worker.
   const rounds = Math.max(1, Math.ceil(targets / workers))
   // Earlier releases had only `bursts`, and printed `--runs 1 --guided <n>` without a strategy to repeat a search.
+  // Those commands must still find their violation, so that strategy is tried first for them.
   const isRepetition = runs === 1 && guided !== undefined
   const strategies: GuidedStrategyName[] = strategy ? [strategy] : isRepetition ? ['bursts', 'phases'] : ['phases']
   const isDivided = strategy === undefined && guided === undefined && cost === 1 && steps >= DIVIDED_STEPS_MIN
@@ -85,7 +103,7 @@ export interface GuidedTurn extends Pick<GuidedRequest, 'strategy' | 'steps'> {
   readonly isFurther: boolean
 }
 
-/** All turns up to the budget of the plan, in order. */
+/** Returns all turns, in order, until the steps of the plan are spent. */
 export function turnsOf({ strategies, steps, furtherSteps = 0 }: GuidedPlan): GuidedTurn[] {
   const main = (total: number): GuidedTurn[] =>
     strategies.map((strategy) => ({ strategy, steps: total, isFurther: false }))
@@ -102,8 +120,8 @@ export function turnsOf({ strategies, steps, furtherSteps = 0 }: GuidedPlan): Gu
 }
 
 /**
- * The strategy, seed and budget of the search with this index. The best length is unknown, so lengths follow the restart sequence of
- * Luby, Sinclair and Zuckerman (1993), which gives every length the same share of the time.
+ * The strategy, seed and steps of the search of `fuzz` with this index. The best length is unknown, so lengths follow
+ * the restart sequence of Luby, Sinclair and Zuckerman (1993), which gives every length the same share of the time.
  */
 export function nthSearchPlan(
   index: number,

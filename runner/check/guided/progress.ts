@@ -1,4 +1,8 @@
-/** What the guided searches of one target have done in all rounds so far, either for safety or for liveness. */
+/**
+ * What the guided searches of one target have done in all rounds so far, either for safety or for liveness. Each round
+ * lists its turns from the beginning, so this record says which of them are still due. It also keeps the totals for the
+ * report, in which a search that was resumed or repeated counts once.
+ */
 
 import { countDistinct, mergeSketches, sketchOf } from '../../../explore/judging/coverage/index.js'
 import type { GuidedRequest, GuidedResult, GuidedStrategyName } from '../../../explore/random/guided/index.js'
@@ -27,7 +31,10 @@ export class GuidedProgress {
     }
   }
 
-  /** Returns the number of new steps. A search that could not be resumed reports its earlier steps again. */
+  /**
+   * Adds a result to the totals, and returns the number of new steps. A result counts from the start of its search, and
+   * a search that could not be resumed starts again. So only the steps beyond its earlier results are new.
+   */
   add({ strategy, seed }: GuidedRequest, { steps, rollouts, cells }: GuidedResult): number {
     const counted = getOrInsert(this.#searches, `${strategy} ${seed}`, () => ({ steps: 0, rollouts: 0 }))
     const added = steps - counted.steps
@@ -39,6 +46,7 @@ export class GuidedProgress {
     return added
   }
 
+  /** Whether the turn goes beyond the steps that its strategy has had, and the strategy has not been given up. */
   isDue({ strategy, steps, isFurther }: GuidedTurn): boolean {
     const last = this.#lastTurns.get(strategy)
     return last === undefined || (steps > last.steps && !(isFurther && last.isExhausted))

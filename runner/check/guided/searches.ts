@@ -1,4 +1,10 @@
-/** Runs the guided searches of one target on the pool: the strategies in turns, or with `fuzz` a sequence of them until the time is up. */
+/**
+ * Runs one round's guided searches of a target on the workers, and adds what they find to the ledger. Normally the
+ * strategies take turns, one at a time. With `fuzz`, several independent searches run at once until the time is up.
+ *
+ * `goals.open` names the properties to look for. The work ends when all of them have a witness, or any of `goals.until`
+ * has.
+ */
 import type { GuidedRequest, GuidedResult } from '../../../explore/random/guided/index.js'
 import { errorFact, factsOfGuidedSearch } from '../../../explore/verdicts/ledger/index.js'
 import { count } from '../../../traces/render/index.js'
@@ -54,6 +60,7 @@ export class GuidedSearches {
       if (!this.#isOpen() || !this.progress.isDue(turn)) continue
       const { strategy, steps } = turn
       const open = this.goals.open.filter((name) => !ledger.hasWitness(name))
+      // The worker keeps a search in memory only if a later turn, in this round or another, may resume it.
       const hasNextTurn = mayGrow || turns.some((later) => later.strategy === strategy && later.steps > steps)
       const request = { ...this.goals, open, strategy, steps, seed: plan.seed, depth: plan.depth }
       const result = await this.#search(request, undefined, hasNextTurn)
@@ -97,7 +104,8 @@ export class GuidedSearches {
       state.ledger.add(errorFact(error, { source: 'guided', origin: { guided: { strategy, seed, steps } } }))
       this.#stopReason ??= 'an error in the model'
     }
-    // Earlier searches run on after a finding, since they take precedence. Later ones are no longer needed.
+    // After a finding, the searches that started later are cancelled. Earlier ones run on, because the ledger prefers
+    // the finding of the earliest search, whichever worker is faster. After a stop or an error, all are cancelled.
     if (!this.#isOpen())
       for (const [other, flag] of this.#running)
         if (other >= index || this.#stopReason !== undefined) Atomics.store(flag, 0, 1)

@@ -1,4 +1,8 @@
-/** Puts the assumptions of one or more configurations into words, each once. */
+/**
+ * Puts into words the assumptions on which a result rests, such as fairness or a network that loses nothing.
+ * `runner/summary/` derives them as data for each configuration. A report covers many configurations, so this file
+ * merges them, and states each assumption once.
+ */
 
 import { type BudgetName, eventOfBudget } from '../../../kernel/base/events/index.js'
 import { listText } from '../../../kernel/base/index.js'
@@ -34,13 +38,16 @@ const PHRASES: Readonly<Record<Exclude<Assumption['kind'], 'service'>, Phrase>> 
   'normal-form': (of) => `the results of ${listText(of)} that searches miss do not matter (see the warning)`,
 }
 
-/** The phrase for the exception of probes includes the rule. */
+/** The phrase for `probe-timeouts` already says that no timer fires, so `no-timeouts` would only repeat it. */
 const withoutRestated = (assumptions: readonly Assumption[]): readonly Assumption[] =>
   assumptions.some(({ kind }) => kind === 'probe-timeouts')
     ? assumptions.filter(({ kind }) => kind !== 'no-timeouts')
     : assumptions
 
-/** One clause for each service. A guarantee also holds in the configurations that make no use of it. */
+/**
+ * Returns one clause for each service, with all that it is assumed to guarantee. A guarantee also holds in the
+ * configurations that make no use of it, so these clauses are never marked "in some configurations".
+ */
 function servicePhrases(all: readonly Assumption[]): string[] {
   return [...new Set(all.flatMap(({ role }) => role ?? []))].map((role) => {
     const guarantees = new Set(all.flatMap((each) => (each.role === role ? each.of : [])))
@@ -63,7 +70,8 @@ export function assumptionPhrases(given: readonly (readonly Assumption[])[]): st
     const items = [...new Set(itemsOf(all))]
     const shared = items.filter(
       (item) =>
-        // What duplicates may do is true of a configuration without any, too.
+        // This assumption restricts when a duplicate arrives. A configuration without duplicates satisfies it too, so
+        // it is stated for all.
         kind === 'late-duplicates' ||
         (isOfProperty ? byProperty : byConfig).every((own) => itemsOf(own).includes(item)),
     )

@@ -1,4 +1,8 @@
-/** Words for a violation beyond the declared bounds. */
+/**
+ * Describes a violation that appeared only when a proved configuration was checked again with its bounds raised by one
+ * (`../beyond-bounds.ts`), and builds the command that repeats it. It changes no verdict, so the sentence must name the
+ * raised bounds under which it occurs.
+ */
 
 import { listText } from '../../../kernel/base/index.js'
 import type { BudgetName } from '../../../kernel/system/index.js'
@@ -15,6 +19,7 @@ export function beyondBoundsText({ raised, error, outcome }: BeyondBounds): stri
   const isReached = ([name, limit]: [string, number]): boolean =>
     [...counterexamples.values()].some(({ steps }) => steps.filter(({ event }) => event.type === name).length >= limit)
   const all = Object.entries(raised)
+  // Name only the bounds that a counterexample uses up. If there is none, as after an error, name all that were raised.
   const needed = all.some(isReached) ? all.filter(isReached) : all
   const bounds = needed.map(([name, limit]) => countOfBudget(name as BudgetName, limit))
   const titles = [...counterexamples.keys()].map((name) => `'${findTitle(properties, name)}'`)

@@ -1,4 +1,7 @@
-/** Builds the shell-quoted commands that reports suggest. */
+/**
+ * Builds the commands that reports suggest. The user pastes them into a shell, so each is quoted, names its target as
+ * the command line expects, and carries the configuration and fault budgets that it is meant to check.
+ */
 import { DEPTH_DEFAULT } from '../../../explore/index.js'
 import { textOrJson } from '../../../kernel/base/index.js'
 import { applicableFaults } from '../../loading/fault-budgets.js'
@@ -18,7 +21,10 @@ interface Setting {
 export const commandForTarget = (verb: 'check' | 'exhaust', target: Target, setting: Setting = {}): string =>
   commandFor(verb, [targetArgument(target)], setting)
 
-/** Checks again the whole files that were named. Returns `undefined` unless the target is from one. */
+/**
+ * Returns the command that checks all files again that were named as a whole, or `undefined` if the target is from
+ * none.
+ */
 export function commandForFiles(target: Target, { groups = [], faults }: CheckContext): string | undefined {
   const files = groups.filter(({ path }) => path !== undefined)
   if (!files.some(({ targets }) => targets.includes(target))) return undefined

@@ -1,4 +1,7 @@
-/** Formats fault budgets for reports. */
+/**
+ * Formats fault budgets and bounds, by which a report says what its result covers: briefly for tables (`budgetsText`),
+ * or as part of a sentence (`limitsText`). A parameter `errors` is the budget of `error-budget.ts`.
+ */
 
 import { BUDGETS, type BudgetName, eventOfBudget } from '../../../kernel/base/events/index.js'
 import { listText } from '../../../kernel/base/index.js'
@@ -15,7 +18,10 @@ export function budgetsText(budgets: Budgets | undefined, { atMost }: { readonly
   return limits.join(', ') || 'no faults'
 }
 
-/** The end of a partition or of a pause goes without saying. */
+/**
+ * Sentences leave out the budget for ending a partition or a pause, because by default it equals that of the fault
+ * itself.
+ */
 const isMentioned = (name: BudgetName): boolean => !eventOfBudget(name).isImplied
 
 /** Example: `crashes and lost messages`. */

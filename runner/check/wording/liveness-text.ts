@@ -1,4 +1,8 @@
-/** Phrases for the liveness results of a check. */
+/**
+ * Phrases for the liveness results of a check. A liveness pass often holds only up to some limit, such as a number of
+ * states or timeouts. These phrases state that limit, so that the pass is not taken for a proof, and give the command
+ * that searches further.
+ */
 
 import type { LivenessCut } from '../../../explore/exhaustive/index.js'
 import type { BudgetName } from '../../../kernel/base/events/index.js'
@@ -30,6 +34,7 @@ export function furtherLivenessSearch(
   })
   const { suite, config } = target
   const declared = suite.exhaustive?.find(({ name }) => name === config)
+  // `exhaust` skips some properties in this configuration unless `--property` names them.
   const leftOut = suite.properties.find(
     (each) =>
       unfinishedLiveness.includes(each.name) &&
@@ -40,10 +45,13 @@ export function furtherLivenessSearch(
   return `${command} --all`
 }
 
-/** A budget among the limits of a liveness pass, such as `timeout ≤ 2`. */
+/** Matches a budget or bound in the text of `LivenessCut.bounds`, such as `timeout ≤ 2`. */
 const SPENT_BUDGET = /(?:^|, )(\w+) ≤ (\d+)/g
 
-/** Example: `liveness in runs that need more than 2 timeouts`. Returns nothing if no pass was limited. */
+/**
+ * Says what the liveness passes leave unchecked, for example `liveness in runs that need more than 2 timeouts`. Each of
+ * `cuts` has the limits at which one search cut behaviours short. Returns nothing if no pass was limited.
+ */
 export function livenessGaps(cuts: readonly LivenessCut[]): string[] {
   const budgets = cuts.flatMap(({ bounds }) =>
     [...bounds.matchAll(SPENT_BUDGET)].map(([, name, limit]) => countOfBudget(name as BudgetName, Number(limit))),
@@ -54,7 +62,7 @@ export function livenessGaps(cuts: readonly LivenessCut[]): string[] {
     ...(others.length === 0 ? [] : [`beyond ${either(others)}`]),
     ...(budgets.length === 0 ? [] : [`in runs that need more than ${either(budgets)}`]),
   ]
-  // That a run needs more of a budget already says that it has not finished.
+  // "Runs that need more than 2 timeouts" are plainly unfinished, so the remark is added only if no budget is named.
   const waiting =
     budgets.length === 0 && cuts.some(({ isWaiting }) => isWaiting) ? ', where some runs are unfinished' : ''
   return parts.length === 0 ? [] : [`liveness ${parts.join(', and ')}${waiting}`]

@@ -1,4 +1,8 @@
-/** The commands that would prove more than a check did. A search that was still growing fast is never one of them. */
+/**
+ * Chooses the commands that a report suggests after a pass that is not a proof: an exhaustive search, a proof of a
+ * smaller scope, or a check with more effort. A suggestion should be able to finish. So a search of all states is not
+ * suggested if the check's own search hit its limit while its levels were still growing fast (`isGrowing`).
+ */
 import { applicableFaults } from '../../loading/fault-budgets.js'
 import { RUNS_DEFAULT } from '../options.js'
 import type { CheckContext } from '../report-context.js'
@@ -14,10 +18,14 @@ export interface NextStep {
   readonly command: string
 }
 
+/**
+ * Suggests how to prove the safety properties that only passed. If all states are too many, it falls back on the next
+ * larger scope than those that were proved, and then on a scope that the suite declares for a proof.
+ */
 export function proofStep(outcome: TargetOutcome, context: CheckContext): NextStep | undefined {
   const { target, searched, scopes, properties } = outcome
   if (target.caughtBy !== null || unprovedPasses(outcome).length === 0) return undefined
-  // A program without a search is too slow for one, or cannot be searched.
+  // If the check made no search of real code, the code is too slow for one or cannot be searched, so none is suggested.
   if (searched === undefined && target.protocol.definition.runtime !== undefined) return undefined
   if (!searched?.requested.isGrowing) {
     const all = properties.some(({ verdict }) => verdict === 'invalid') ? ' --all' : ''
@@ -56,6 +64,9 @@ export function livenessStep(outcome: TargetOutcome, context: CheckContext): Nex
   return command !== undefined && mayFinish ? { purpose: 'liveness', command } : undefined
 }
 
+/**
+ * Suggests declaring messages `obsolete` if many of their deliveries had no effect, since a search can then skip them.
+ */
 export function obsoleteHint({ scopes }: TargetOutcome): string | undefined {
   if (scopes?.idle === undefined) return undefined
   const { role, type, idle, deliveries } = scopes.idle

@@ -1,4 +1,8 @@
-/** Reports the smaller scopes that a check proved, in words, as JSON and as commands. */
+/**
+ * Reports the smaller scopes that a check proved, in words, as JSON and as commands. A *scope* is the configuration
+ * with lower fault budgets or bounds, which a check tries when the declared ones give too many states. Such a proof
+ * says nothing about the whole configuration, so the text must say exactly which faults and properties it covers.
+ */
 
 import type { ProvedScope, ScopeSearch } from '../../../explore/analyses/bounded/index.js'
 import {
@@ -23,7 +27,10 @@ import { countOfBudget, faultKindsText } from './faults-text.js'
 
 const SHOWN_MAX = 3
 
-/** A later finding may have taken the pass of a property away, and its smaller proofs are then beside the point. */
+/**
+ * Returns the proved scopes, each with only those properties that still pass. Later work may have found a violation or
+ * a doubt, and a proof in a smaller scope would then mislead.
+ */
 export function provedScopesOf({ scopes, properties }: TargetOutcome): ProvedScope[] {
   const hasPassed = (name: string): boolean => properties.some((each) => each.name === name && each.verdict === 'valid')
   return (scopes?.proved ?? [])
@@ -31,7 +38,10 @@ export function provedScopesOf({ scopes, properties }: TargetOutcome): ProvedSco
     .filter((scope) => scope.properties.length > 0)
 }
 
-/** Has every budget that is declared, also if it is 0 here, so that it can replace them. */
+/**
+ * Returns the limits of a scope in the form of `--faults` and `--bounds`. It lists each budget that is positive in
+ * `declared`, even if the scope has 0, because a budget that the flags omit would keep its declared value.
+ */
 export function scopeLimits(budgets: Budgets, declared: Budgets): Pick<ProvedScopeOutput, 'faults' | 'bounds'> {
   const limits = BUDGETS.filter((name) => declared[name] > 0).map(
     (name) => [name, budgets[name] === Infinity ? null : budgets[name]] as const,
@@ -42,10 +52,15 @@ export function scopeLimits(budgets: Budgets, declared: Budgets): Pick<ProvedSco
   }
 }
 
-/** `overrides` are the budgets that the check was given. */
+/**
+ * Returns the `exhaust` command that searches a scope. It names the budgets in which the scope differs from the check.
+ * It also names those of `overrides`, which the check got from flags, since `exhaust` would otherwise use the model's
+ * own.
+ */
 export function scopeCommand(scope: ScopeSearch | ProvedScope, outcome: TargetOutcome, overrides: object = {}): string {
   const { budgets, isSymbolic } = scope
   const { target, properties } = outcome
+  // In such a scope, the timers that a variant adds count against the bound on timeouts, instead of firing freely.
   const sharesBound = budgets.freeTimers !== outcome.budgets!.freeTimers
   const differs = (name: BudgetName): boolean =>
     budgets[name] !== outcome.budgets![name] || name in overrides || (name === 'timeout' && sharesBound)

@@ -1,4 +1,8 @@
-/** Describes the bounded search that follows the random runs: what it proved, where it stopped, and how to continue. */
+/**
+ * Describes the bounded search that follows the random runs: what it proved, where it stopped, and how to continue.
+ * Whether a safety property is reported as `proved` or merely as `passed` depends on that search, so those words are
+ * here too.
+ */
 
 import type { RequestedSearch, RestrictedSearch } from '../../../explore/analyses/bounded/index.js'
 import { relianceText } from '../../../explore/exhaustive/explicit/reduction/index.js'

@@ -1,4 +1,8 @@
-/** Finds the common faults and the configurations that a check left out, and the commands that check them. */
+/**
+ * Finds the common faults and the configurations that a check left out, and the commands that check them. A report
+ * lists them after a pass, so that a design which was checked without crashes, for example, is not believed to survive
+ * them.
+ */
 
 import type { Activity } from '../../../explore/judging/coverage/index.js'
 import { findObstacle } from '../../../explore/verdicts/unexercised/index.js'
@@ -32,14 +36,16 @@ export interface CheckedSetting {
 /** The suggested faults that end in an error in the model, each with the handler that fails. */
 export type FailingFaults = ReadonlyMap<BudgetName, string>
 
-/** The faults of any real deployment, each with the budgets that add it. */
+/** The faults that any real deployment has, each with the budgets that a suggested command passes to `--faults`. */
 const PROTOCOL_FAULTS = {
   crash: { crash: 1, restart: 1 },
   loss: { loss: 1 },
   duplication: { duplication: 1 },
   partition: { partition: 1, heal: 1 },
 }
-/** A simulated program talks over connections, which fail as a whole. */
+/**
+ * A simulated program makes calls over connections, so a failed call takes the place of the faults of single messages.
+ */
 const PROGRAM_FAULTS = { crash: PROTOCOL_FAULTS.crash, callFailure: { callFailure: 1 } }
 /** The SDK of a cloud service retries silently, so a conditional write may succeed and still report a conflict. */
 const SERVICE_FAULTS = { ...PROGRAM_FAULTS, duplication: PROTOCOL_FAULTS.duplication, eviction: { eviction: 1 } }
@@ -54,6 +60,7 @@ export function findUnchecked(
 ): Unchecked[] {
   const { target } = checked[0]!
   const all = Object.keys(target.protocol.definition.configs)
+  // The configurations to which no property applies. Checking them would show nothing, so no command is suggested.
   const bare = all.filter((config) => propertiesAndScriptsFor(target.suite, config).length === 0)
   const named = after(configName(target), all).filter(
     (config) => !bare.includes(config) && !checked.some((each) => each.target.config === config),
@@ -64,9 +71,10 @@ export function findUnchecked(
   const others = target.exhaustive === undefined ? named : after(configName(target), declared)
   const kinds = suggestedFaults(checked).filter((kind) => !failing.has(kind))
   const allowed = kinds.filter((kind) => allowsFault(target, kind))
-  // Another configuration may have these faults, but it may also be another design.
+  // The faults are added to this configuration. Another one may have them already, but its settings may describe a
+  // different design, so checking it would not answer the question.
   const added = { config: configArgument(target), faults: withSuggestedFaults(faults, allowed) }
-  // A configuration with more faults is often too large for `exhaust`.
+  // The command is `check` even in a report of `exhaust`, because more faults often give too many states for a proof.
   const faultsCommand = commandForTarget('check', target, added)
   const advice = allowed.length === 0 ? {} : { command: faultsCommand, purpose: 'with faults' }
   return [

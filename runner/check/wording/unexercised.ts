@@ -1,4 +1,8 @@
-/** Reports what was declared and never exercised: as lines of text, as JSON, and by its absence from the bounds. */
+/**
+ * Reports what a model declares and no run or search exercised, such as a fault that never occurred or an operation
+ * that never succeeded. A pass says nothing about those, so they are listed as warnings and in JSON, and such faults
+ * are left out of the budgets that a report presents as covered. `explore/verdicts/unexercised/` finds them.
+ */
 import { mergeActivities } from '../../../explore/judging/coverage/index.js'
 import type { Unexercised } from '../../../explore/verdicts/unexercised/index.js'
 import type { Budgets } from '../../../kernel/index.js'
@@ -28,7 +32,10 @@ export function unexercisedLines(outcomes: readonly ExercisedOutcome[], verbose:
   return [...lines.values()].map(({ head, configs, message }) => `${head} (${[...configs].join(', ')}): ${message}`)
 }
 
-/** The configurations of a model divide the work, so an action or operation need only succeed in one of them. */
+/**
+ * Whether other configurations of the model exercised the operation or action. Each configuration may be meant to test
+ * only a part of the model, so the warning then becomes a note.
+ */
 function isExercisedIn(outcomes: readonly ExercisedOutcome[], { kind, names }: Unexercised): boolean {
   const activities = outcomes
     .flatMap(({ activity, searched }) => [activity ?? [], searched?.requested.activity ?? []])

@@ -1,4 +1,8 @@
-/** Collects the warnings about likely mistakes in the checked models. */
+/**
+ * Collects the warnings about likely mistakes in the checked models, from loading, the suites, the guards and direct
+ * runs. Many targets give the same warning, so each is reported once. Without `--verbose`, similar warnings are also
+ * merged into one line, so that they do not bury the result.
+ */
 
 import { listText } from '../../../kernel/base/index.js'
 import {
@@ -34,7 +38,10 @@ interface OutcomeWithDiagnostics
   readonly report?: { readonly diagnostics?: DiagnosticReport } | undefined
 }
 
-/** Pools the configurations of each protocol, so a field that changes in one of them causes no warning. */
+/**
+ * A guard only raises a suspicion, for example that a field never changes, which a fact from any other work can refute.
+ * So the observations of all configurations of a protocol are pooled before the suspicions become warnings.
+ */
 function collectWarnings(outcomes: readonly OutcomeWithDiagnostics[]): ModelWarning[] {
   const violated = ({ properties }: OutcomeWithDiagnostics): string[] =>
     properties.flatMap(({ name, verdict }) => (verdict === 'invalid' ? [name] : []))
@@ -63,7 +70,10 @@ function collectWarnings(outcomes: readonly OutcomeWithDiagnostics[]): ModelWarn
   return uniqueWarnings([...observed, ...direct, ...declared, ...loaded, ...outcomes.flatMap(unconfirmedNotes)])
 }
 
-/** The topics of the codes whose every note is a standing assumption. */
+/**
+ * Warnings with these codes point to no mistake: they state an assumption that checking real code makes. Each code maps
+ * to the few words by which the merged note names it. Other warnings of that sort carry a `topic` of their own.
+ */
 const TOPICS: { readonly [code in ModelWarning['code']]?: string } = {
   'clock-horizon': 'clock ticks',
   'driver-timing': 'driver timers',
@@ -71,7 +81,10 @@ const TOPICS: { readonly [code in ModelWarning['code']]?: string } = {
   'idle-timers': 'idle timers',
 }
 
-/** Replaces the assumptions that do not depend on what the program does wrong or leaves out by one note, which comes last. */
+/**
+ * Replaces all warnings that only state an assumption by one note, which lists their topics. It comes last, after the
+ * warnings on which the user can act.
+ */
 function mergeAssumptions(warnings: readonly ModelWarning[]): ModelWarning[] {
   const topicOf = ({ topic, code }: ModelWarning): string | undefined => topic ?? TOPICS[code]
   const topics = [...new Set(warnings.flatMap((warning) => topicOf(warning) ?? []))].sort()
