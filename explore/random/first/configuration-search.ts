@@ -31,7 +31,7 @@ export interface SearchedConfiguration {
 }
 
 /** A run that violates the property, or after which the protocol provably cannot finish. */
-export interface Violation {
+export interface ViolatingPath {
   readonly property: AnyProperty
   readonly path: readonly PathStep[]
 }
@@ -70,7 +70,7 @@ export class ConfigurationSearch {
   /** The situations of its steps so far. */
   readonly situations = new Set<number>()
   /** The violations that `takeViolations` has not yet returned. */
-  #violations: Violation[] = []
+  #violations: ViolatingPath[] = []
   #open: readonly AnyProperty[]
   readonly #monitor: Monitor
   readonly #features: Features
@@ -132,7 +132,7 @@ export class ConfigurationSearch {
   }
 
   /** Returns the violations since the last call, and stops judging their properties. */
-  takeViolations(): Violation[] {
+  takeViolations(): ViolatingPath[] {
     const found = this.#monitor.findings.map(({ property, path }) => ({
       property: this.#open.find(({ name }) => name === property)!,
       path,

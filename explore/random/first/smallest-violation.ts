@@ -11,7 +11,7 @@ import { continueWith, labelsOf, STRICT_MATCHINGS } from '../../../traces/follow
 import { embeddedSchedules, shrinkRun } from '../../../traces/shrink/index.js'
 import { pathOf, replayPath } from '../guided/path.js'
 import { sumOfBudgets } from '../guided/strategy.js'
-import type { ConfigurationSearch, Violation } from './configuration-search.js'
+import type { ConfigurationSearch, ViolatingPath } from './configuration-search.js'
 import type { FirstFinding, SharedSearch } from './shared-search.js'
 
 /** The work of the rollouts in all other configurations together. */
@@ -30,7 +30,7 @@ interface Candidate {
 export function smallestViolation(
   shared: SharedSearch,
   index: number,
-  { property, path }: Violation,
+  { property, path }: ViolatingPath,
   shouldStop: () => boolean,
 ): FirstFinding {
   const search = shared.searchOf(index)
