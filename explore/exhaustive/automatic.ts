@@ -26,7 +26,7 @@ type Finding = SearchReport['findings'][number]
 
 export interface AutomaticOptions
   extends Omit<SymbolicOptions, 'budget'>,
-    Pick<ProtocolSearchOptions, 'searchWorkers'> {
+    Pick<ProtocolSearchOptions, 'searchWorkers' | 'wideWorkMax'> {
   /** State limit of the first breadth-first search. */
   readonly states: number
   /** See `SearchLimits`. */

@@ -114,7 +114,7 @@ class Follower implements BoundScript {
       new ModelError(lineLocation(script.name, index), problem + locationSuffix(declarationOf(script)?.location))
   }
 
-  verdictOf({ end, run, lineEnds, statesOfLine }: SearchOutcome, statesMax: number): ScriptVerdict {
+  verdictOf({ end, sampled, run, lineEnds, statesOfLine }: SearchOutcome, statesMax: number): ScriptVerdict {
     if (end === 'followed') return { verdict: 'valid' }
     const { dialect } = this
     const [line, failedLine] = [this.script.lines[lineEnds.length]!, lineEnds.length + 1]
@@ -132,6 +132,8 @@ class Follower implements BoundScript {
         obstacle === undefined ? limit : `${obstacle.text} in the run shown, and ${limit}`,
       )
     }
+    if (sampled !== undefined)
+      return notFollowed(failedLine, 'limit', `${sampled} has too many outcomes to try them all; narrow its choices`)
     if (dialect.limit !== undefined) return notFollowed(failedLine, 'limit', dialect.limit.text)
     const why =
       'pattern' in line

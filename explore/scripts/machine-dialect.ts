@@ -5,9 +5,9 @@ import type { MachineSystem } from '../../kernel/machine/index.js'
 import {
   type ActionInstance,
   type ActionMessage,
+  hasSelfLoop,
   machineOf,
   packedStateOf,
-  selfLoopsOf,
 } from '../../kernel/machine-adapter/internal.js'
 import {
   type EventPattern,
@@ -18,6 +18,7 @@ import {
   type StepFilter,
 } from './dialect.js'
 import { matchesPattern } from './patterns.js'
+import { enabledIn } from './steps.js'
 
 const FIELDS = ['type', 'action', 'parameters']
 
@@ -62,8 +63,13 @@ export class MachineDialect implements ScriptDialect {
 
   idleEvents(state: State): number[] {
     const { system } = this
-    const loops = selfLoopsOf(this.#plain, packedStateOf(system, state))
-    const labels = new Set(loops.map((action) => this.#plain.actions[action]!.label))
+    const packed = packedStateOf(system, state)
+    const enabled = new Set(enabledIn(system, state).map((event) => this.#messageOf(event).label))
+    // All outcomes of an action that is not enabled are known.
+    const loops = this.#plain.actions.filter(
+      ({ label }, action) => !enabled.has(label) && hasSelfLoop(this.#plain, action, packed),
+    )
+    const labels = new Set(labelsOf(loops))
     const events = system.inFlight(state).map((envelope) => eventOf(EVENT.deliver, envelope))
     return events.filter((event) => labels.has(this.#messageOf(event).label))
   }

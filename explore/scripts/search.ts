@@ -1,6 +1,7 @@
 /**
  * Searches for a run that follows a script. A position is a state together with the line that is in progress. Each is expanded once
- * and under every alternative, with no reduction and no limit on depth, so an empty frontier proves that there is no such run.
+ * and under every alternative, with no reduction and no limit on depth, so an empty frontier proves that there is no such run,
+ * unless an action had too many outcomes to list.
  *
  * The order only decides how soon a run is found. The latest line goes first and breadth-first, which gives short runs that leave
  * most messages to later lines. Where that makes no headway, dives take turns with it: they reach the end of a long line, and try
@@ -32,6 +33,8 @@ interface Position {
 export interface SearchOutcome {
   /** `complete`: every way to follow the script was tried, and none does. */
   readonly end: 'followed' | 'complete' | 'states' | 'stop'
+  /** An action of which only some outcomes were tried. A complete search then proves nothing. */
+  readonly sampled: string | undefined
   /** A run that follows the most lines. It ends with the last of them. */
   readonly run: Run
   /** For each of those lines, the length of the run when it ended. */
@@ -56,6 +59,7 @@ export class ScriptSearch {
   readonly #random = seededSource('script')
   #furthest: Position | undefined
   #size = 0
+  #sampled: string | undefined
   #expansionsInVain = 0
 
   constructor(
@@ -136,10 +140,13 @@ export class ScriptSearch {
     this.#expansionsInVain++
     let tried: ChosenEvent | undefined
     try {
-      const steps = allowedSteps(script, line, state, (event) => {
+      const onEvent = (event: number): void => {
         tried = { event, alternative: 0 }
-      })
-      for (const step of steps) {
+      }
+      const onSampled = (event: number): void => {
+        this.#sampled ??= script.dialect.stepText(state, event)
+      }
+      for (const step of allowedSteps(script, line, state, onEvent, onSampled)) {
         tried = step
         this.#add(next, takeScriptStep(script.system, state, step), position, step)
       }
@@ -190,6 +197,7 @@ export class ScriptSearch {
     }
     return {
       end,
+      sampled: this.#sampled,
       run,
       lineEnds,
       startsOfLine: this.#starts[furthest.line] ?? 0,

@@ -1,6 +1,7 @@
 /** The steps that a line allows in a state, and the removal of needless ones from a run that follows a script. */
 
 import { type ChosenEvent, catchModelError, type State, type System } from '../../kernel/index.js'
+import { listAlternatives } from '../../kernel/system/index.js'
 import type { ScriptDialect, StepFilter } from './dialect.js'
 
 export interface SearchLine extends StepFilter {
@@ -27,12 +28,16 @@ export function enabledIn(system: System, state: State): number[] {
   return [...steps, ...faults]
 }
 
-/** With every alternative. `onEvent` hears of each event before its handler is called. */
+/**
+ * With every alternative, unless an action has too many, which `onSampled` then hears of. `onEvent` hears of each event before its
+ * handler is called.
+ */
 export function allowedSteps(
   { system, dialect }: BoundScript,
   line: SearchLine,
   state: State,
   onEvent?: (event: number) => void,
+  onSampled?: (event: number) => void,
 ): ScriptStep[] {
   const enabled = enabledIn(system, state)
   // A flow gains nothing from them.
@@ -41,7 +46,9 @@ export function allowedSteps(
   for (const event of [...enabled, ...idle]) {
     if (!line.allowsEvent(state, event)) continue
     onEvent?.(event)
-    for (let alternative = 0; alternative < system.alternativeCount(state, event); alternative++) {
+    const { alternatives, isComplete } = listAlternatives(system, state, event)
+    if (!isComplete) onSampled?.(event)
+    for (const alternative of alternatives) {
       const step: ScriptStep = idle.includes(event) ? { event, alternative, isIdle: true } : { event, alternative }
       if (line.allowsAlternative?.(state, step) !== false) steps.push(step)
     }

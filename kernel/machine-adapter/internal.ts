@@ -1,17 +1,20 @@
 /** Exports for other folders. They are not part of the public `index.ts`. */
 export { type ActionListener, actionCalls } from '../machine/action-listener.js'
+export type { Draw } from '../machine/action-results.js'
 export { type ActionInstance, actionInstancesOf, wrapActions } from '../machine/actions.js'
 export type { Start } from '../machine/domains.js'
 export { OutsideDomain } from '../machine/fields.js'
+export { type AnswerWithReads, impurityError } from '../machine/guarded-calls.js'
 export type { ErasedAction, ErasedStep } from '../machine/machine.js'
-export { type AnswerWithReads, impurityError } from '../machine/machine-system.js'
 export { exampleInitialStates, initialStateTest, mappedState } from '../machine/mapped-states.js'
 export { NO_OUTCOME } from '../machine/outcomes.js'
 export type { PackedField, Variable } from '../machine/packed-field.js'
+export { randomPicker, type StoredChoice, storedChoiceOf, storedChoicesIn, valuePicker } from '../machine/pickers.js'
 export { RawMachine } from '../machine/raw-machine.js'
 export { readFieldCode, VariablesView } from '../machine/variables-view.js'
 export {
   ACTION_PREFIX,
+  actionLabelOf,
   hasInitialState,
   MACHINE_KIND,
   machineOf,
@@ -21,5 +24,6 @@ export {
   scheduleOfSteps,
   unwrapActionError,
 } from './as-protocol.js'
+export { drawChange, hasOutcome } from './drawn-actions.js'
 export { type ActionMessage, MACHINE_NODE, START } from './running-machine.js'
-export { selfLoopChoice, selfLoopsOf } from './self-loops.js'
+export { hasSelfLoop, type SelfLoops, selfLoopChoice, selfLoopsOf } from './self-loops.js'

@@ -24,8 +24,8 @@ interface FailedRun {
 }
 
 export interface ModelKind extends ModelTraits<AnyProtocol, System>, NodeFactory {
-  /** @internal Set with `createNode`. Calls the user's function behind a message, without the node's memo. */
-  repeatCall?(system: System, local: number, message: unknown): unknown
+  /** @internal Set with `createNode`. Calls the user's function behind a reaction, without the node's memo. */
+  repeatCall?(system: System, reaction: number): unknown
   /** @internal Completes an error that arose in the last state of a run, and returns the error to report. */
   blame(error: ModelError, run: FailedRun): unknown
 }

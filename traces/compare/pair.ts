@@ -13,8 +13,8 @@ import {
   toJson,
 } from '../../kernel/index.js'
 import { START } from '../../kernel/machine-adapter/internal.js'
-import { isEnabled } from '../../kernel/system/index.js'
-import { actionLabelOf, choicesLeadingTo, describeOutcome } from '../machine/index.js'
+import { isEnabled, listAlternatives } from '../../kernel/system/index.js'
+import { actionLabelOf, choicesLeadingTo, describeOutcome, storedChoicesOf } from '../machine/index.js'
 import { SystemComparator } from './counterpart.js'
 
 export interface DivergencePoint {
@@ -107,8 +107,9 @@ class ScheduleReplayer {
   #sameAction({ states, choices, reactions }: Run, step: number, other: Run): ChosenEvent | undefined {
     const reaction = reactions[step]!
     if (this.#actions.has(reaction)) return this.#actions.get(reaction)
-    const action = actionLabelOf(describe(this.from, states[step]!, choices[step]!, false))
-    const { exact, all } = choicesLeadingTo(other, action, localJson(this.from, states[step + 1]![0]!))
+    const event = describe(this.from, states[step]!, choices[step]!)
+    const after = localJson(this.from, states[step + 1]![0]!)
+    const { exact, all } = choicesLeadingTo(other, actionLabelOf(event), after, storedChoicesOf(event))
     const found = exact ?? (all.length === 1 ? all[0] : undefined)
     this.#actions.set(reaction, found)
     return found
@@ -150,7 +151,7 @@ export function choicesOffered(run: Run, step: number, other: Run): string[] | u
   const named = enabled.flatMap((candidate) => {
     const first = describe(system, last, { event: candidate, alternative: 0 }, false)
     if (textOf(first) !== textOf(event)) return []
-    return Array.from({ length: system.alternativeCount(last, candidate) }, (_, alternative) => {
+    return listAlternatives(system, last, candidate).alternatives.map((alternative) => {
       if (!systemKind(system).labelsAlternatives)
         return `“${describeOutcome(system, last, { event: candidate, alternative })}”`
       const described = describe(system, last, { event: candidate, alternative })

@@ -8,6 +8,7 @@ export {
   machineStatesOf,
   machineTraceOf,
   originForRun,
+  storedChoicesOf,
   traceOfMachine,
   withoutStartStep,
 } from './convert.js'

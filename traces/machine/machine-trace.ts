@@ -40,6 +40,8 @@ export interface MachineTraceFile {
 
 export interface MachineTraceStep {
   readonly action: string | null
+  /** What `choose` returned in this step, in order. Absent if a search took the step, which `state` then identifies. */
+  readonly choices?: readonly { readonly label: string; readonly option: Json; readonly repeat?: number }[]
   readonly state: { readonly [variable: string]: Json }
   /** What a refined machine does in this step. */
   readonly details?: readonly string[]

@@ -9,9 +9,11 @@ import {
   type System,
   systemKind,
 } from '../../../kernel/index.js'
+import { listAlternatives } from '../../../kernel/system/index.js'
 import { ASSERTION_MARKER, type FailedAssertion } from '../../../kernel/vocabulary/assertions/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { ReplayMismatch, systemOf, type Trace, traceKind } from '../../../traces/index.js'
+import { storedChoicesOf } from '../../../traces/machine/index.js'
 import type { ReplayVerdict } from '../../exhaustive/model/index.js'
 import { followTrace } from '../../following/follow-trace.js'
 import { Judge } from '../../judging/judge.js'
@@ -25,30 +27,41 @@ import type { RecordingModel } from './recording.js'
 export function reproduceAssertion(failed: FailedAssertion, property: AnyProperty, judge: Judge): Run | undefined {
   const { system } = judge
   const { schedule, machineSteps } = failed
-  const run = machineSteps === undefined ? replayEnabled(system, schedule) : followStates(system, machineSteps)
+  const run =
+    machineSteps === undefined ? replayEnabled(system, schedule) : followStates(system, machineSteps, schedule)
   // The failing event is missing if the error arose while the enabled events were listed, as it does for a machine.
   if (judge.failsAt(run, property) === undefined) takeStepTo(run, (state) => judge.answer(property, state) !== true)
   const failsAt = judge.failsAt(run, property)
   return failsAt === undefined ? undefined : run.prefix(failsAt)
 }
 
-/** An action may have several outcomes, so a machine's steps are identified by their states. */
-function followStates(system: System, steps: NonNullable<FailedAssertion['machineSteps']>): Run {
+/**
+ * An action may have several outcomes, so a machine's steps are identified by their choices, or else by their states. The schedule
+ * of a random run ends with the failing step, if that made choices.
+ */
+function followStates(
+  system: System,
+  allSteps: NonNullable<FailedAssertion['machineSteps']>,
+  schedule: FailedAssertion['schedule'],
+): Run {
   const run = new Run(system)
-  for (const { state } of steps.slice(1 - systemKind(system).setupSteps(system))) {
-    const wanted = canonicalText({ ...state, [ASSERTION_MARKER]: null })
-    takeStepTo(run, (next) => canonicalText(localJson(system, next[0]!)) === wanted)
+  const steps = allSteps.slice(1 - systemKind(system).setupSteps(system))
+  for (let i = 0; i <= steps.length; i++) {
+    const drawn = storedChoicesOf(schedule[i]) && run.resolve(schedule[i]!)
+    const wanted = steps[i] && canonicalText({ ...steps[i]!.state, [ASSERTION_MARKER]: null })
+    if (drawn !== undefined) run.take(drawn)
+    else if (wanted !== undefined) takeStepTo(run, (next) => canonicalText(localJson(system, next[0]!)) === wanted)
   }
   return run
 }
 
-/** Extends the run by the first step whose successor is wanted, if there is one. */
+/** Extends the run by the first step whose successor is wanted, if one is found. */
 function takeStepTo(run: Run, isWanted: (state: State) => boolean): void {
   const { system, last } = run
   const events: number[] = []
   system.enabled(last, events, events)
   for (const event of events)
-    for (let alternative = 0; alternative < system.alternativeCount(last, event); alternative++)
+    for (const alternative of listAlternatives(system, last, event).alternatives)
       if (isWanted(system.successor(last, event, alternative))) {
         run.take({ event, alternative })
         return

@@ -23,8 +23,7 @@ export function callAt({ system, states, reactions }: Run, at: number): Call | u
   const { definition, context } = cluster.nodes[node]!
   const { repeatCall } = systemKind(system)
   const repeat = (): unknown => {
-    if (repeatCall)
-      return repeatCall(system, reaction.before, system.messages.bodyOf(stimulusOperand(reaction.stimulus)))
+    if (repeatCall) return repeatCall(system, id)
     cluster.clock?.reader.show(system.nowAt(states[at]!, node))
     return callHandlerOf(system, reaction, definition, context)
   }

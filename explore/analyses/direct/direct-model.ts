@@ -33,6 +33,8 @@ export interface AnswerPair {
 export interface DirectStep {
   /** The first divergence of this step. The run goes on from the direct result. */
   readonly divergence?: DivergentCall | undefined
+  /** The outcomes that wide calls computed for this step. Default: 0. */
+  readonly wideWork?: number
   /** Whether a fair run may stay in this state forever, while only time passes. */
   isFinal(): boolean
   /**

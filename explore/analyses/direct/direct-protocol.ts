@@ -22,6 +22,7 @@ import {
   stepEventOf,
   stimulusKind,
   stimulusOperand,
+  wideWorkOf,
 } from '../../../kernel/system/index.js'
 import { isSame } from '../../../kernel/value/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
@@ -74,11 +75,13 @@ export class DirectProtocol implements DirectModel {
     let arrival: Arrival = { values: this.#start() }
     let step: ClusterStep | undefined
     let hasDiverged = false
+    let wideWork = 0
     for (;;) {
       const { values, divergence } = arrival
       hasDiverged ||= divergence !== undefined
       yield {
         divergence,
+        wideWork,
         isFinal: () => this.#isFinal(values),
         evaluate: (property) => this.#evaluate(property, step, values, hasDiverged),
       }
@@ -88,6 +91,7 @@ export class DirectProtocol implements DirectModel {
       if (event === undefined) return
       step = this.#stepOf(values, event)
       try {
+        wideWork = wideWorkOf(system.alternativeCount(run.last, event))
         arrival = this.#take(run, values, event, random)
       } catch (error) {
         throw hasDiverged ? error : run.blame(error, { event, alternative: 0 })

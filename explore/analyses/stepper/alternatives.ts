@@ -12,6 +12,7 @@ import {
   type State,
   type System,
 } from '../../../kernel/index.js'
+import { drawAlternative, isDrawnAlternative, listAlternatives } from '../../../kernel/system/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { ReportChoice } from '../../../traces/report/index.js'
 import type { Judge } from '../../judging/judge.js'
@@ -70,7 +71,9 @@ export function alternativesOf(
     const options = optionsAt(run.system, run.states[at]!)
     left -= options.length * (run.length - at)
     if (left < 0) break
-    const taken = canonicalText(schedule[at]! as Json)
+    // Some of an action's outcomes cannot show that no other step avoids the violation.
+    if (options.some(({ isSampled }) => isSampled)) continue
+    const taken = takenOption(run, at, options)?.text
     found[at] = options.map(({ choice, event, text }): Alternative => {
       if (text === taken) return { event, isTaken: true, outcome: own, skipped: 0 }
       const { other, skipped } = resumeWith(run.prefix(at), choice, schedule.slice(at))
@@ -80,32 +83,49 @@ export function alternativesOf(
   return found
 }
 
-/** Lists the distinct enabled events, protocol steps before faults. */
+/** Finds a step of a run among the options of its state. A drawn step is listed under another label, with the same outcome. */
+export function takenOption(
+  { system, states, choices }: Run,
+  at: number,
+  options: readonly Option[],
+): Option | undefined {
+  const [state, taken] = [states[at]!, choices[at]!]
+  const text = canonicalText(describe(system, state, taken) as Json)
+  const hasSameOutcome = ({ choice: { event, alternative } }: Option): boolean =>
+    event === taken.event && system.successor(state, event, alternative)[0] === states[at + 1]![0]
+  return (
+    options.find((each) => each.text === text) ??
+    (isDrawnAlternative(taken.alternative) ? options.find(hasSameOutcome) : undefined)
+  )
+}
+
+/** Lists the distinct enabled events, protocol steps before faults. An action with too many outcomes gives a sample. */
 export function optionsAt(system: System, state: State): Option[] {
   const [steps, faults]: [number[], number[]] = [[], []]
   system.enabled(state, steps, faults)
   const seen = new Set<string>()
   return [...steps, ...faults].flatMap((code, i) =>
-    choicesOf(system, state, code).flatMap(({ choice, event }): Option[] => {
+    choicesOf(system, state, code).flatMap(({ choice, event, isSampled }): Option[] => {
       const text = canonicalText(event as Json)
       if (seen.has(text)) return []
       seen.add(text)
-      return [{ choice, event, text, isFault: i >= steps.length }]
+      return [{ choice, event, text, isSampled, isFault: i >= steps.length }]
     }),
   )
 }
 
 /** Lists an event's alternatives. If its handler fails, the labels are unknown and the bare event is returned. */
-function choicesOf(system: System, state: State, event: number): { choice: ChosenEvent; event: ScheduledEvent }[] {
+function choicesOf(system: System, state: State, event: number): Omit<Option, 'text' | 'isFault'>[] {
   try {
-    return Array.from({ length: system.alternativeCount(state, event) }, (_, alternative) => {
+    const { alternatives, isComplete } = listAlternatives(system, state, event)
+    return alternatives.map((alternative) => {
       const choice = { event, alternative }
-      return { choice, event: describe(system, state, choice) }
+      return { choice, event: describe(system, state, choice), isSampled: !isComplete }
     })
   } catch (error) {
     if (!(error instanceof ModelError)) throw error
     const choice = { event, alternative: 0 }
-    return [{ choice, event: describe(system, state, choice, false) }]
+    return [{ choice, event: describe(system, state, choice, false), isSampled: false }]
   }
 }
 
@@ -114,6 +134,8 @@ export interface Option {
   readonly event: ScheduledEvent
   readonly text: string
   readonly isFault: boolean
+  /** Whether its action has further outcomes, which are not listed. */
+  readonly isSampled: boolean
 }
 
 /** Extends `run` by a choice, and then by those events of `schedule` that are enabled. */
@@ -172,13 +194,15 @@ export function sampleViolationOdds(
 /** Extends `run` in place, until it has `depthMax` steps or nothing is chosen. */
 export function continueRandomly(run: Run, random: RandomSource, depthMax: number, scheduler = uniform): Run {
   const policy = scheduler.begin(run.system, random, depthMax)
+  let misses = 0
   while (run.length < depthMax) {
     const [steps, faults]: [number[], number[]] = [[], []]
     run.system.enabled(run.last, steps, faults)
     const event = steps.length + faults.length === 0 ? undefined : policy.choose(run.last, steps, faults)
     if (event === undefined) return run
-    const count = run.system.alternativeCount(run.last, event)
-    run.take({ event, alternative: count > 1 ? random.nextInt(0, count - 1) : 0 })
+    const alternative = drawAlternative(run.system, run.last, event, random)
+    if (alternative !== undefined) run.take({ event, alternative })
+    else if (++misses > depthMax) break
   }
   return run
 }

@@ -166,7 +166,9 @@ function enabledEventsOf({ system }: Session, { run }: ReplayedPath, trace: Trac
 }
 
 /** The alternatives of a machine's action have no names, so they are described by their outcome. */
-export function alternativeWords(system: System, state: State, { event, choice }: Option): string {
+export function alternativeWords(system: System, state: State, { event, choice, isSampled }: Option): string {
   const isNamed = systemKind(system).labelsAlternatives || !('choice' in event)
-  return isNamed ? '' : `: ${describeOutcome(system, state, choice)}`
+  return isNamed
+    ? ''
+    : `: ${describeOutcome(system, state, choice)}${isSampled ? ' (one of too many outcomes to list)' : ''}`
 }

@@ -14,7 +14,7 @@ import {
   type StepperRunResult,
   type StepperSetting,
 } from '../../../traces/report/index.js'
-import { optionsAt, outcomeOfRun, resumeWith } from './alternatives.js'
+import { optionsAt, outcomeOfRun, resumeWith, takenOption } from './alternatives.js'
 import { seekGoal } from './goals.js'
 import { defaultSettingOf, offerOf, settingText } from './offer.js'
 import {
@@ -85,8 +85,9 @@ class SuiteStepper implements Stepper {
     const wanted = isAny ? session.properties : [judgement.property]
     const schedule = run.schedule()
     const choice = createEventDescriber(traceOf(session, taken, judgement, origin))
-    const takenText = at < run.length ? canonicalText(schedule[at]! as Json) : undefined
-    return optionsAt(session.system, run.states[at]!).map((each) => {
+    const options = optionsAt(session.system, run.states[at]!)
+    const takenText = at < run.length ? takenOption(run, at, options)?.text : undefined
+    return options.map((each) => {
       const { choice: option, event, text, isFault } = each
       const isTaken = text === takenText
       const { other, skipped } = isTaken

@@ -71,6 +71,7 @@ export function watchAdapterSteps(rows: StepRows, steps: SystemSteps, seen: (sta
     const before = [...rows.state()]
     const after = engine.inSuccessorRow(() => rows.state())
     const answer = steps.answer(before, after, rows.eventKeyOf(engine.stepWord(0)))
+    if (answer === true) for (const state of [before, after]) steps.expectKnownLoops(state)
     return { answer: answer === true ? 0 : SEEN, read: [0, words, 2 * words].map(wordRead) }
   }
   const number = engine.watchSteps({ step, seen, impure: () => impurityOf(steps.judge.property.name) })

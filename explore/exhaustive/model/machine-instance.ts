@@ -114,6 +114,7 @@ export class MachineInstance implements ModelInstance {
     // Callers that serve both kinds of model pass the options of a protocol too.
     const config = options.system?.config
     const system = new MachineSystem(machine, config === undefined ? {} : { config })
+    system.results.wideWorkLeft = options.wideWorkMax ?? Infinity
     const reduction = symmetry || checkReductions ? new MachineReduction(system) : undefined
     const forms = checkReductions ? undefined : reduction
     const liveness = properties.filter(isLiveness)

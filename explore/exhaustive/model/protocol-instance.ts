@@ -115,6 +115,7 @@ export class ProtocolInstance implements ModelInstance {
     const renamings = symmetry?.renamings ?? []
     const onlyStateChanges = restriction?.onlyStateChanges
     this.rows = new ClusterRowModel(system, { dropsDead, mayHappen, onlyStateChanges, renamings })
+    this.rows.wideWorkMax = options.wideWorkMax ?? Infinity
     this.judge = new Judge(system)
     this.space = space
     this.reduced = reduced

@@ -1,11 +1,15 @@
 /** Judges a step property on the runs of a system, which may be the adapter of a machine. */
+
+import { TooManyOutcomes } from '../../../kernel/base/index.js'
 import { type ChosenEvent, ModelError, operandOf, type Run, type State, type System } from '../../../kernel/index.js'
 import type { MachineState, MachineSystem } from '../../../kernel/machine/index.js'
 import {
   type ActionMessage,
   hasInitialState,
+  hasSelfLoop,
   machineOf,
   packedStateOf,
+  type SelfLoops,
   selfLoopChoice,
   selfLoopsOf,
 } from '../../../kernel/machine-adapter/internal.js'
@@ -53,7 +57,7 @@ export class SystemSteps {
   readonly plain: MachineSystem | undefined
   readonly #actions: ReadonlyMap<string, number>
   /** By local state of the adapter: the actions that can leave it as it is. */
-  readonly #loops: (readonly number[])[] = []
+  readonly #loops: SelfLoops[] = []
 
   constructor(
     readonly system: System,
@@ -130,12 +134,27 @@ export class SystemSteps {
     const { plain, judge } = this
     if (plain === undefined || !(judge instanceof GeneralStepJudge) || !this.#hasStarted(state)) return undefined
     const own = this.#stateOf(state)
-    this.#loops[state[0]!] ??= selfLoopsOf(plain, own)
-    for (const action of this.#loops[state[0]!]!) {
+    for (const action of this.#loopsAt(state).found) {
       const answer = judge.answer(own, own, action)
       if (answer !== true) return { action, answer }
     }
     return undefined
+  }
+
+  #loopsAt(state: State): SelfLoops {
+    this.#loops[state[0]!] ??= selfLoopsOf(this.plain!, this.#stateOf(state))
+    return this.#loops[state[0]!]!
+  }
+
+  /** Throws `TooManyOutcomes` if `answer` may have missed a self-loop of this state. A search must then give no proof. */
+  expectKnownLoops(state: State): void {
+    const { plain, judge } = this
+    if (plain === undefined || !(judge instanceof GeneralStepJudge) || !this.#hasStarted(state)) return
+    const missed = this.#loopsAt(state).unsure.find(
+      (action) => hasSelfLoop(plain, action, this.#stateOf(state)) !== false,
+    )
+    if (missed !== undefined)
+      throw new TooManyOutcomes(plain.actions[missed]!.place, 'it is too wide to judge its steps that change nothing')
   }
 
   /** Returns the first enabled choice that violates the property, among the events that `mayHappen` accepts. */

@@ -168,7 +168,9 @@ export class LassoRepair {
       : KINDS[kindOf(original)]!.of === 'message'
         ? findSimilarMessageEvent(system, original, this.#enabledIn(state))
         : undefined
-    return event === undefined ? undefined : { event, alternative: alternative % system.alternativeCount(state, event) }
+    if (event === undefined) return undefined
+    // A drawn alternative is negative, and means nothing in another state.
+    return { event, alternative: Math.max(0, alternative) % system.alternativeCount(state, event) }
   }
 
   #enabledIn(state: State): number[] {

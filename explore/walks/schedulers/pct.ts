@@ -38,6 +38,10 @@ class PctPolicy implements Policy {
     this.#changePoints = new Set(Array.from({ length: depth - 1 }, () => random.nextInt(1, length)))
   }
 
+  weightOf(): number {
+    return 1
+  }
+
   choose(_state: readonly number[], steps: readonly number[], faults: readonly number[]): number | undefined {
     this.#step++
     if (this.#injector.wantsFault(steps, faults)) return pick(faults, this.random)

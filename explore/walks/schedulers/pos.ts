@@ -26,6 +26,10 @@ class PosPolicy implements Policy {
     this.#injector = new FaultInjector(random)
   }
 
+  weightOf(): number {
+    return 1
+  }
+
   choose(_state: readonly number[], steps: readonly number[], faults: readonly number[]): number | undefined {
     if (this.#injector.wantsFault(steps, faults)) return pick(faults, this.random)
     if (steps.length === 0) return undefined

@@ -14,6 +14,11 @@ export interface Policy {
    * content, not by interned id, so drawing by position is deterministic.
    */
   choose(state: State, steps: readonly number[], faults: readonly number[]): number | undefined
+  /**
+   * Set if, among the steps of a single process, `choose` takes each in proportion to a whole number that is fixed for the run. A
+   * walk on a machine then need not list the enabled steps.
+   */
+  weightOf?(event: number): number
 }
 
 export interface Scheduler {

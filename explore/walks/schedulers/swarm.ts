@@ -64,14 +64,14 @@ class SwarmPolicy implements Policy {
   #chooseStep(steps: readonly number[]): number {
     let total = 0
     const sums = steps.map((event) => {
-      total += this.#weightOf(event)
+      total += this.weightOf(event)
       return total
     })
     const drawn = this.random.nextInt(1, total)
     return steps[sums.findIndex((sum) => sum >= drawn)]!
   }
 
-  #weightOf(event: number): number {
+  weightOf(event: number): number {
     // Other steps are weighted per node (timers) or per client.
     if (kindOf(event) !== EVENT.deliver)
       return this.#groupWeight(2 ** 13 * (1 + kindOf(event)) + processOf(this.system, event))

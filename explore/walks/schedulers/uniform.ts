@@ -6,6 +6,7 @@ export const uniform: Scheduler = {
   begin(_system, random): Policy {
     const injector = new FaultInjector(random)
     return {
+      weightOf: () => 1,
       choose(_state, steps, faults) {
         const from = injector.wantsFault(steps, faults) ? faults : steps
         return from.length === 0 ? undefined : pick(from, random)

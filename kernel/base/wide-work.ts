@@ -1,0 +1,20 @@
+/** Budgets count steps and states. These rules add the work of a call with many outcomes. */
+import { ModelError } from './errors.js'
+
+/** A call with more outcomes than this is wide. */
+export const NARROW_OUTCOMES_MAX = 63
+
+/** Computing about this many outcomes takes as long as a step of a run. */
+const OUTCOMES_PER_STEP = 16
+
+/** The number of steps that a budget is charged for this much wide work, which is counted in outcomes. */
+export const stepsOfWideWork = (outcomes: number): number => Math.floor(outcomes / OUTCOMES_PER_STEP)
+
+/**
+ * The outcomes of a step could not all be listed. A search that meets this error stops without a proof. Code that has no such way
+ * out reports it like any other error of the model, so that nothing is concluded from a part of the outcomes.
+ */
+export class TooManyOutcomes extends ModelError {}
+
+export const wideWorkSpent = (model: string): TooManyOutcomes =>
+  new TooManyOutcomes(model, 'its steps have more outcomes than the budget of this search')

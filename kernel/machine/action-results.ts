@@ -1,0 +1,192 @@
+/**
+ * Evaluates the actions of a machine, and memoises their outcomes on the fields that they read.
+ *
+ * An action that chooses is called once for each combination of options, without resetting the record of reads. Together these calls
+ * are one pure function that returns a list, so they are memoised like any other action.
+ *
+ * In a given state, an action is *drawn* if it chooses or returns a wide list, and otherwise *listed*. Random runs compute only one
+ * outcome of a drawn action. The two kinds have separate trees, so that what a run does never depends on what is memoised.
+ */
+import { ModelError } from '../base/errors.js'
+import { canonicalText } from '../base/json.js'
+import { NARROW_OUTCOMES_MAX, TooManyOutcomes, wideWorkSpent } from '../base/wide-work.js'
+import { enforceAssertions, markAssertion } from '../vocabulary/assertions/assert.js'
+import { allOutcomes, type CallResult, isWideList, type PreparedCall, pickedOutcome } from './action-call.js'
+import { type ActionListener, actionCalls } from './action-listener.js'
+import type { ActionInstance } from './actions.js'
+import type { Picker } from './choose.js'
+import { atEntry } from './definition-errors.js'
+import { type AnswerWithReads, type GuardedCalls, impurityError, isPurityCheckDue } from './guarded-calls.js'
+import type { AnyMachine } from './machine.js'
+import { type ActionOutcomes, applyWrites, OUTCOMES_MAX } from './outcomes.js'
+import type { MachineState } from './packed-field.js'
+import { type OfferedPick, positionPicker, type StoredChoice, storedChoiceOf } from './pickers.js'
+import { leafOf, ReadTrees, UNANSWERED } from './read-trees.js'
+
+/** Defined in pages, where nothing listens to calls. */
+declare const FAULTLINE_PAGE: true | undefined
+
+/** One combination of the choices of a drawn action. */
+export interface Draw {
+  /** `undefined` if the action is disabled for these picks. It may equal the state before. */
+  readonly next: MachineState | undefined
+  readonly picks: readonly OfferedPick[]
+  /** The number of outcomes that the user's code computed for it. */
+  readonly width: number
+}
+
+/** The action and the choices of the call that threw an error. */
+export const failedChoices = new WeakMap<
+  object,
+  { readonly action: string; readonly choices: readonly StoredChoice[] }
+>()
+
+/** A step asks for a wide list several times, and the shrinker returns to the same few states, so this many lists are kept. */
+const WIDE_LISTS_MAX = 12
+
+export class ActionResults {
+  /** The most combinations that one action may have in one state. */
+  combinationsMax = OUTCOMES_MAX
+  /** The outcomes that wide actions may still compute when all of their outcomes are wanted. Memoised results cost nothing. */
+  wideWorkLeft = Infinity
+  readonly #listed = new ReadTrees()
+  readonly #drawn = new ReadTrees()
+  readonly #callsOf: number[]
+  #listener: ActionListener | undefined
+  #wideLists: { readonly action: number; readonly state: MachineState; readonly list: readonly unknown[] }[] = []
+
+  constructor(
+    private readonly machine: AnyMachine,
+    private readonly actions: readonly ActionInstance[],
+    private readonly calls: GuardedCalls,
+    private readonly outcomes: ActionOutcomes,
+  ) {
+    this.#callsOf = actions.map(() => 0)
+    for (const _ of actions) for (const trees of [this.#listed, this.#drawn]) trees.addTree()
+  }
+
+  /** The leaf of each action that is known to be listed, and otherwise `UNANSWERED`, in a buffer that the next call overwrites. */
+  listedLeaves(state: MachineState): Int32Array {
+    this.#followListener()
+    return this.#listed.findAll(state)
+  }
+
+  /** Returns the leaf with all outcomes of an action. Throws `TooManyOutcomes`. */
+  leafOf(action: number, state: MachineState, combinationsMax = this.combinationsMax): number {
+    const known = this.#listed.find(action, state) || this.#drawn.find(action, state)
+    if (known !== UNANSWERED) return known
+    const { answer, read, isDrawn } = this.outcomeOf(action, state, combinationsMax)
+    return this.#learn(isDrawn ? this.#drawn : this.#listed, action, state, { answer, read })
+  }
+
+  /** Calls an action for all of its outcomes, and returns their id. Throws `TooManyOutcomes`. */
+  outcomeOf(
+    action: number,
+    state: MachineState,
+    combinationsMax = this.combinationsMax,
+  ): AnswerWithReads<number> & { readonly isDrawn: boolean } {
+    if (this.wideWorkLeft < 0) throw wideWorkSpent(this.machine.name)
+    const max = Math.min(combinationsMax, Math.max(NARROW_OUTCOMES_MAX, this.wideWorkLeft))
+    const { outcomes, isDrawn, width } = this.#call(action, state, true, (call) => allOutcomes(call, max))
+    if (width > NARROW_OUTCOMES_MAX) this.wideWorkLeft -= width
+    return { answer: this.outcomes.idOf(outcomes), read: [...this.calls.view.read], isDrawn }
+  }
+
+  isKnownListed(action: number, state: MachineState): boolean {
+    this.#followListener()
+    return this.#listed.find(action, state) !== UNANSWERED
+  }
+
+  /** Computes the outcome that `pick` selects. Returns `undefined` if the action is listed. */
+  draw(action: number, state: MachineState, pick: Picker): Draw | undefined {
+    if (this.isKnownListed(action, state)) return undefined
+    let picks: readonly OfferedPick[] | undefined
+    // A second call would only find the wide list that the first one kept.
+    const { outcomes, isDrawn, width } = this.#call(action, state, false, (call) => {
+      // The purity check repeats the picks of the first call.
+      const result = pickedOutcome(this.#keepingWideList(action, state, call), picks ? positionPicker(picks) : pick)
+      picks ??= [...call.picks]
+      return result
+    })
+    if (isDrawn) return { next: outcomes[0] && applyWrites(state, outcomes[0]), picks: picks!, width }
+    this.#learn(this.#listed, action, state, { answer: this.outcomes.idOf(outcomes), read: this.calls.view.read })
+    return undefined
+  }
+
+  #keepingWideList(action: number, state: MachineState, call: PreparedCall): PreparedCall {
+    const step = (): unknown => {
+      const lists = this.#wideLists
+      const known = lists.find((each) => each.action === action && each.state.every((word, i) => word === state[i]))
+      const list = known?.list ?? call.step()
+      if (isWideList(list) && call.picks.length === 0)
+        this.#wideLists = [{ action, state, list }, ...lists.filter((each) => each !== known)].slice(0, WIDE_LISTS_MAX)
+      return list
+    }
+    return { ...call, step }
+  }
+
+  #call(
+    action: number,
+    state: MachineState,
+    repeatsWide: boolean,
+    evaluate: (call: PreparedCall) => CallResult,
+  ): CallResult {
+    const instance = this.actions[action]!
+    const { action: name, place, step } = instance
+    const locate = <T>(error: T): T => atEntry(this.machine, ['actions', name], error)
+    const picks: OfferedPick[] = []
+    const pack = (result: unknown) => {
+      try {
+        return this.outcomes.pack(result, place)
+      } catch (error) {
+        // The action has returned, so the stack does not show it.
+        throw locate(error)
+      }
+    }
+    const compute = (variables: never): CallResult =>
+      enforceAssertions(() => evaluate({ place, picks, pack, step: () => step(variables) }))
+    const isRepeated = ({ width }: CallResult): boolean => {
+      const isWide = width > NARROW_OUTCOMES_MAX
+      const isDue = isPurityCheckDue(++this.#callsOf[action]!)
+      // A wide call counts as many, so that few of them are repeated.
+      if (isWide) this.#callsOf[action]! += width
+      return isDue && (repeatsWide || !isWide)
+    }
+    try {
+      const result = this.calls.checked(place, compute, state, isRepeated, hasSameOutcomes)
+      const { listener } = actionCalls
+      const { config, variables } = this.calls.view
+      if (typeof FAULTLINE_PAGE === 'undefined' && listener?.model === this.machine.name)
+        listener.onCall(instance, config, variables, result.outcomes.length > 0)
+      return result
+    } catch (error) {
+      throw withChoices(markAssertion(locate(error)), instance.label, picks)
+    }
+  }
+
+  #learn(trees: ReadTrees, action: number, state: MachineState, { answer, read }: AnswerWithReads<number>): number {
+    const leaf = leafOf(answer)
+    if (!trees.learn(action, state, read, leaf)) throw impurityError(this.actions[action]!.place)
+    return leaf
+  }
+
+  #followListener(): void {
+    if (this.#listener === actionCalls.listener) return
+    this.#listener = actionCalls.listener
+    if (this.#listener?.model !== this.machine.name) return
+    this.#listed.clear()
+    this.#drawn.clear()
+    this.#wideLists = []
+  }
+}
+
+const hasSameOutcomes = (a: CallResult, b: CallResult): boolean =>
+  a.outcomes.length === b.outcomes.length && a.outcomes.every((writes, i) => writes.join() === b.outcomes[i]!.join())
+
+function withChoices(error: unknown, action: string, picks: readonly OfferedPick[]): unknown {
+  if (!(error instanceof ModelError) || error instanceof TooManyOutcomes || picks.length === 0) return error
+  const choices = picks.map(storedChoiceOf)
+  failedChoices.set(error, { action, choices })
+  error.message += `\nafter choosing ${choices.map(({ label, option }) => `${label} = ${canonicalText(option)}`).join(', ')}`
+  return error
+}
