@@ -13,7 +13,7 @@ import {
   type UnshrunkScenario,
   unshrunkScenarioOf,
 } from '../../traces/index.js'
-import { withEarlierOptions } from '../../traces/shrink/index.js'
+import { type ShrinkBudget, withEarlierOptions } from '../../traces/shrink/index.js'
 import type { SearchWorkers } from '../engine/engine.js'
 import { confirmViolation } from '../following/confirm.js'
 import { Judge } from '../judging/judge.js'
@@ -21,6 +21,7 @@ import { checkedTrace } from '../judging/recorded.js'
 import { extendedLassoTrace, stallTrace } from '../liveness/progress/index.js'
 import { backgroundCostOf } from '../walks/background.js'
 import { type MinimisedRun, minimiseCounterexample } from './minimise.js'
+import { shrinkBudgetFor } from './prove.js'
 import { isSimplerVerified, simplerDeclarationFor } from './simplification.js'
 
 /**
@@ -50,6 +51,8 @@ interface ShrinkLimits {
    */
   readonly onUnproved?: (trace: Trace) => void
   readonly shouldStop?: () => boolean
+  /** Pays for all passes and searches. Default: a new one, which grows with `proofStates`. */
+  readonly budget?: ShrinkBudget
   /** Worker threads for the search. Default: none. */
   readonly searchWorkers?: SearchWorkers | undefined
 }
@@ -84,12 +87,13 @@ interface ShrunkTraceOptions extends ShrinkLimits {
 export function shrunkTrace(found: Run, property: AnyProperty, judge: Judge, options: ShrunkTraceOptions): Trace {
   const { origin, modelFile, unshrunk, proofStates = 0, onUnproved, keepsCause, ...limits } = options
   const { system } = judge
+  const budget = limits.budget ?? shrinkBudgetFor(proofStates)
   // The costly passes run in one listed workload, so "shortest" refers to that.
   if (system.cluster.isOpen) {
     const failsAt = (run: Run) => judge.failsAt(run, property)
-    const listed = listedRun(keepsCause ? found : withEarlierOptions(found, failsAt, limits.shouldStop))
+    const listed = listedRun(keepsCause ? found : withEarlierOptions(found, failsAt, limits.shouldStop, budget))
     const scenario = unshrunk ?? unshrunkScenarioOf(system)
-    return shrunkTrace(listed, property, new Judge(listed.system), { ...options, unshrunk: scenario })
+    return shrunkTrace(listed, property, new Judge(listed.system), { ...options, budget, unshrunk: scenario })
   }
   const cost = backgroundCostOf(system)
   const { startCost = 1, hasProcesses } = system.cluster.protocol.definition.runtime ?? {}
@@ -119,6 +123,7 @@ export function shrunkTrace(found: Run, property: AnyProperty, judge: Judge, opt
   const minimise = (allowed: ScenarioChanges): MinimisedRun =>
     minimiseCounterexample(found, { system, failsAt }, allowed, property, {
       ...limits,
+      budget,
       ...(cost > 1 && { shouldStop }),
       // Most new candidates start the process again, and the quadratic passes would have most of them.
       ...(hasProcesses && startCost > 1 && { isQuick: true }),
@@ -128,7 +133,7 @@ export function shrunkTrace(found: Run, property: AnyProperty, judge: Judge, opt
     })
   // One candidate of a simulated program may outlast the grace period that follows a time limit.
   if (onUnproved !== undefined && system.cluster.protocol.definition.runtime !== undefined) {
-    const stopped = { proofStates: 0, shouldStop: () => true }
+    const stopped = { proofStates: 0, budget, shouldStop: () => true }
     onUnproved(toTrace(minimiseCounterexample(found, { system, failsAt }, changes, property, stopped)))
   }
   const smallest = minimise(changes)

@@ -55,8 +55,11 @@ export class Continuation {
     return this.#resetBudgets([...state])
   }
 
-  /** Returns the enabled events, in an order that depends only on the state's content. */
-  events(state: State): number[] {
+  /**
+   * Returns the enabled events, in an order that depends only on the state's content. With `prefersWork`, time passes only
+   * if nothing else can happen. That is far cheaper, because deciding on a tick calls the handler of every other event.
+   */
+  events(state: State, prefersWork = false): number[] {
     const { system } = this
     const { cluster, locals, at } = system
     const steps: number[] = []
@@ -64,6 +67,8 @@ export class Continuation {
     system.enabled(state, steps, faults)
     const events = steps.filter((event) => kindOf(event) !== EVENT.timeout && this.#isListed(state, event))
     for (const event of faults) if (this.#recoveries.has(kindOf(event))) events.push(event)
+    const work = prefersWork ? events.filter(this.options.mayRelyOn).filter((event) => !isTimeEvent(event)) : []
+    if (work.length > 0) return work
     for (let node = 0; node < cluster.nodes.length; node++) {
       if (!locals.canStep(state[node]!)) continue
       for (const timer of system.dueTimers(state[node]!, system.nowAt(state, node)))

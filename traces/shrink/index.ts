@@ -1,4 +1,5 @@
 /** Shrinks a failing run to a small counterexample. */
+export { SHRINK_SHARES, ShrinkBudget, WORK_PER_OUTCOME } from './budget.js'
 export { type ShrinkProgress, shorterRuns } from './candidates.js'
 export { withoutDetours } from './detours.js'
 export { embeddedSchedules, embeddings } from './embed.js'

@@ -11,21 +11,22 @@ const MATCHINGS: readonly Matching[] = ['content', 'same', 'oldest', 'newest']
 
 /**
  * Returns, for each event of a failing run, a run without it that still fails, or `null` if the event is necessary.
- * Returns `undefined` if stopped.
+ * Returns `undefined` if stopped, or if the budget is spent.
  */
 export function failingWithout(
   run: Run,
   failsAt: FailsAt,
-  { shouldStop = () => false }: ShrinkOptions = {},
+  { shouldStop = () => false, budget }: ShrinkOptions = {},
 ): (Run | null)[] | undefined {
   const labels = labelsOf(run)
   const found: (Run | null)[] = []
   for (const index of labels.keys()) {
-    if (shouldStop()) return undefined
+    if (shouldStop() || budget?.isSpent('removal')) return undefined
     const candidates = [
       ...MATCHINGS.map((matching) => withoutEvents(run, labels, matching, (i) => i === index)),
       ...withDelivery(run, labels, index),
     ]
+    for (const candidate of candidates) budget?.spendOn('removal', candidate)
     found.push(candidates.find((candidate) => untilFailure(candidate, failsAt) !== undefined) ?? null)
   }
   return found

@@ -3,17 +3,18 @@ import { clientOf, describe, EVENT, invokeEvent, kindOf, nodeOf, Run } from '../
 import { isEnabled } from '../../kernel/system/index.js'
 import { optionOf } from '../../kernel/system/workload/index.js'
 import { continueWith, labelsOf, type Matching } from '../follow/index.js'
+import { ShrinkBudget } from './budget.js'
 import { type FailsAt, shrinkRun, untilFailure } from './shrink.js'
 
 /** Another operation sends other messages, so they are matched by position. */
 const MATCHINGS: readonly Matching[] = ['same', 'oldest']
 
 /** Removes steps and takes earlier options in turn, as long as the run still fails. */
-export function withEarlierOptions(found: Run, failsAt: FailsAt, shouldStop: () => boolean = () => false): Run {
+export function withEarlierOptions(found: Run, failsAt: FailsAt, shouldStop: () => boolean = () => false, budget: ShrinkBudget = new ShrinkBudget()): Run {
   if (found.length === 0) return found
   for (let run = found; ; ) {
-    const shrunk = shrinkRun(run, failsAt, { isQuick: true, shouldStop }).run
-    const simpler = failingWithEarlierOption(shrunk, failsAt, shouldStop)
+    const shrunk = shrinkRun(run, failsAt, { isQuick: true, shouldStop, budget }).run
+    const simpler = budget.isSpent('removal') ? undefined : failingWithEarlierOption(shrunk, failsAt, shouldStop)
     if (simpler === undefined) return shrunk
     run = simpler
   }

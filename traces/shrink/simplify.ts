@@ -4,6 +4,7 @@
  */
 import { Run, type System } from '../../kernel/index.js'
 import { continueWith, type LabelledEvent, labelsOf, type Matching } from '../follow/index.js'
+import { ShrinkBudget } from './budget.js'
 import { failingWithout } from './needs.js'
 import {
   type JsonWorkload,
@@ -40,6 +41,8 @@ export interface Simplified {
   readonly isMinimal: boolean
 }
 
+type BudgetedOptions = ShrinkOptions & { readonly budget: ShrinkBudget }
+
 /** Maximum number of scenarios tried. Each needs a new system with cold caches. */
 const SCENARIOS_MAX = 400
 const LONG_RUN_STEPS = 25
@@ -50,8 +53,9 @@ export function shrinkWithScenario(
   found: Run,
   failing: FailingSystem,
   scenarioChanges: ScenarioChanges,
-  options: ShrinkOptions = {},
+  given: ShrinkOptions = {},
 ): Simplified {
+  const options = { budget: new ShrinkBudget(), ...given }
   const search = new ScenarioSearch({ failing, run: found, isMinimal: false }, scenarioChanges, options)
   search.dropOperationsIfLong()
   search.shrink()
@@ -78,7 +82,7 @@ class ScenarioSearch {
   constructor(
     public best: Simplified,
     readonly scenarioChanges: ScenarioChanges,
-    readonly options: ShrinkOptions,
+    readonly options: BudgetedOptions,
   ) {
     this.#pool = best.failing.system.cluster.workload ?? []
   }
@@ -140,7 +144,8 @@ class ScenarioSearch {
   /** Accepts the first candidate that still fails. Returns `false` if there is none or the budget is spent. */
   #acceptFirst(candidates: Iterable<ScenarioCandidate>): boolean {
     for (const { scenario, labels } of candidates) {
-      if (this.options.shouldStop?.() || this.#scenariosTried >= SCENARIOS_MAX) return false
+      const { shouldStop, budget } = this.options
+      if (shouldStop?.() || budget.isSpent('removal') || this.#scenariosTried >= SCENARIOS_MAX) return false
       const failing = this.#systemFor(scenario)
       const failingRun = failing && this.#replayFailing(failing, labels)
       if (!failingRun) continue
@@ -156,7 +161,9 @@ class ScenarioSearch {
    */
   #replayFailing(failing: FailingSystem, labels: readonly LabelledEvent[]): Run | undefined {
     for (const matching of MATCHINGS) {
-      const failingRun = untilFailure(continueWith(new Run(failing.system), labels, matching), failing.failsAt)
+      const candidate = continueWith(new Run(failing.system), labels, matching)
+      this.options.budget.spendOn('removal', candidate)
+      const failingRun = untilFailure(candidate, failing.failsAt)
       if (failingRun) return failingRun
     }
     return undefined

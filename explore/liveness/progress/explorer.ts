@@ -2,7 +2,7 @@
 import seedrandom from 'seedrandom'
 import { EVENT, kindOf, type ModelError, type State, type System } from '../../../kernel/index.js'
 import { NETWORK_BIT } from '../../../kernel/system/index.js'
-import { Continuation, isTimeEvent } from '../../state-space/continuation.js'
+import { Continuation } from '../../state-space/continuation.js'
 import type { ProgressGoal } from './goal.js'
 import { entryCountOf } from './growth.js'
 import { PersistenceTest } from './persistence.js'
@@ -91,16 +91,14 @@ export class ContinuationExplorer {
       const state = path.at(-1)!
       if (step >= stepsMax || state.length >= lengthMax || this.#failures > FAILURES_MAX) return false
       if (this.#hasOutgrown(path[0]!, state, path.length)) return false
-      const events = this.continuation.events(state)
-      if (events.length === 0) return false
       const at = 3 * (step + 1)
-      const work = draws[at]! % TIME_STEP_ODDS === 0 ? events : events.filter((event) => !isTimeEvent(event))
-      const candidates = work.length > 0 ? work : events
-      const event = candidates[draws[at + 1]! % candidates.length]!
+      const events = this.continuation.events(state, draws[at]! % TIME_STEP_ODDS !== 0)
+      if (events.length === 0) return false
+      const event = events[draws[at + 1]! % events.length]!
       const count = this.continuation.alternativeCount(state, event)
       const next =
         count === 0 ? undefined : this.continuation.after(state, { event, alternative: draws[at + 2]! % count })
-      if (next === undefined && events.length === 1 && count <= 1) return false
+      if (next === undefined && events.length === 1 && count <= 1 && this.continuation.events(state).length === 1) return false
       const isTick = kindOf(event) === EVENT.tick
       if (isTick) idleTicks++
       else if (next?.some((word, slot) => word !== state[slot])) idleTicks = 0
