@@ -20,9 +20,9 @@ export type ShrinkShares = Readonly<Record<ShrinkPass, number>>
 
 /** Each kind of pass has its own share, so that one with endless candidates takes nothing from a more productive one. */
 export const SHRINK_SHARES: ShrinkShares = {
-  removal: 20_000_000,
+  removal: 10_000_000,
   search: 2_000_000,
-  simplification: 3_000_000,
+  simplification: 2_000_000,
   replacement: 3_000_000,
 }
 

@@ -10,7 +10,12 @@ import { type FailsAt, shrinkRun, untilFailure } from './shrink.js'
 const MATCHINGS: readonly Matching[] = ['same', 'oldest']
 
 /** Removes steps and takes earlier options in turn, as long as the run still fails. */
-export function withEarlierOptions(found: Run, failsAt: FailsAt, shouldStop: () => boolean = () => false, budget: ShrinkBudget = new ShrinkBudget()): Run {
+export function withEarlierOptions(
+  found: Run,
+  failsAt: FailsAt,
+  shouldStop: () => boolean = () => false,
+  budget: ShrinkBudget = new ShrinkBudget(),
+): Run {
   if (found.length === 0) return found
   for (let run = found; ; ) {
     const shrunk = shrinkRun(run, failsAt, { isQuick: true, shouldStop, budget }).run

@@ -98,7 +98,8 @@ export class ContinuationExplorer {
       const count = this.continuation.alternativeCount(state, event)
       const next =
         count === 0 ? undefined : this.continuation.after(state, { event, alternative: draws[at + 2]! % count })
-      if (next === undefined && events.length === 1 && count <= 1 && this.continuation.events(state).length === 1) return false
+      if (next === undefined && events.length === 1 && count <= 1 && this.continuation.events(state).length === 1)
+        return false
       const isTick = kindOf(event) === EVENT.tick
       if (isTick) idleTicks++
       else if (next?.some((word, slot) => word !== state[slot])) idleTicks = 0
