@@ -53,3 +53,18 @@ test('an outcome of an earlier wide call is built from its own state, with its o
   expect(countAfter(system, 'to 50', 'to 149')).toBe(149)
   expect(countAfter(system, 'to 50', 'to 160')).toBeUndefined()
 })
+
+test('an effect counts as returned if any transition of a choice has it', () => {
+  const deliverWith = (isDropped: boolean) => () => {
+    const receive = (state: ToyState) => {
+      if (isDropped) send('node', ping)
+      return choose({ silent: next(state), loud: next(state, send('node', ping)) })
+    }
+    const system = new System(
+      erased(toy({ init: () => next(ToyState(), send('node', ping)), receive: { ping: receive } })),
+    )
+    return countAfter(system, 'loud')
+  }
+  expect(deliverWith(false)()).toBe(0)
+  expect(deliverWith(true)).toThrow('the effect send(ping) is created but not returned')
+})
