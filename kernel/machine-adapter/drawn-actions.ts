@@ -15,6 +15,8 @@ import { hasSameWords } from './packed-states.js'
 
 /** A later guard may reject most options, so a step draws this often before it turns to another action. */
 const DRAWS_MAX = 32
+/** After this many misses, the action is likely to be disabled, and listing its outcomes may show that sooner. */
+const MISSES_BEFORE_LISTING = 2
 
 const changes = (state: MachineState, { next }: Draw): boolean => next !== undefined && !hasSameWords(state, next)
 
@@ -39,9 +41,13 @@ export function hasOutcome(
   return isFound
 }
 
+/** The number of combinations, if all made the same choices as this one. If it is 1, there is no other. */
+const combinationsLike = ({ picks }: Draw): number =>
+  picks.reduce((product, { options }) => product * options.length, 1)
+
 /** A shortcut after a draw that missed: all outcomes of a narrow action are cheap to compute, and are memoised. */
 const isSurelyDisabled = (system: MachineSystem, action: number, state: MachineState, missed: Draw): boolean =>
-  missed.width <= NARROW_OUTCOMES_MAX &&
+  Math.max(missed.width, combinationsLike(missed)) <= NARROW_OUTCOMES_MAX &&
   hasOutcome(system, action, state, (words) => !hasSameWords(state, words), NARROW_OUTCOMES_MAX) === false
 
 /** Draws an outcome that changes the state. Returns `null` if it found none, which does not show that there is none. */
@@ -54,7 +60,11 @@ export function drawChange(
   for (let draws = 0; draws < DRAWS_MAX; draws++) {
     const draw = system.draw(action, state, pick)
     if (draw === undefined || changes(state, draw)) return draw
-    if (draws === 0 && isSurelyDisabled(system, action, state, draw)) break
+    if (
+      combinationsLike(draw) === 1 ||
+      (draws === MISSES_BEFORE_LISTING && isSurelyDisabled(system, action, state, draw))
+    )
+      break
   }
   return null
 }
@@ -74,11 +84,10 @@ export function enablednessOf(system: MachineSystem, action: number, state: Mach
   if (first === undefined) return undefined
   const isEnabled =
     changes(state, first) ||
-    (!isSurelyDisabled(system, action, state, first) &&
+    (combinationsLike(first) > 1 &&
       (Boolean(drawChange(system, action, state, randomPicker(0))) ||
         hasOutcome(system, action, state, (words) => !hasSameWords(state, words)) !== false))
-  const combinations = first.picks.reduce((product, { options }) => product * options.length, 1)
-  return { isEnabled, width: isEnabled ? first.width : Math.min(combinations, ALTERNATIVES_MAX) }
+  return { isEnabled, width: isEnabled ? first.width : Math.min(combinationsLike(first), ALTERNATIVES_MAX) }
 }
 
 export interface OutcomeSample {

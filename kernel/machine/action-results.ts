@@ -12,9 +12,10 @@ import { canonicalText } from '../base/json.js'
 import { NARROW_OUTCOMES_MAX, TooManyOutcomes, wideWorkSpent } from '../base/wide-work.js'
 import { enforceAssertions, markAssertion } from '../vocabulary/assertions/assert.js'
 import { allOutcomes, type CallResult, isWideList, type PreparedCall, pickedOutcome } from './action-call.js'
-import { type ActionListener, actionCalls } from './action-listener.js'
+import { type ActionListener, actionCalls, type Repeat } from './action-listener.js'
 import type { ActionInstance } from './actions.js'
-import type { Picker } from './choose.js'
+import { type Picker, withPicker } from './choose.js'
+import { Combinations } from './combinations.js'
 import { atEntry } from './definition-errors.js'
 import { type AnswerWithReads, type GuardedCalls, impurityError, isPurityCheckDue } from './guarded-calls.js'
 import type { AnyMachine } from './machine.js'
@@ -87,7 +88,7 @@ export class ActionResults {
   ): AnswerWithReads<number> & { readonly isDrawn: boolean } {
     if (this.wideWorkLeft < 0) throw wideWorkSpent(this.machine.name)
     const max = Math.min(combinationsMax, Math.max(NARROW_OUTCOMES_MAX, this.wideWorkLeft))
-    const { outcomes, isDrawn, width } = this.#call(action, state, true, (call) => allOutcomes(call, max))
+    const { outcomes, isDrawn, width } = this.#call(action, state, false, (call) => allOutcomes(call, max))
     if (width > NARROW_OUTCOMES_MAX) this.wideWorkLeft -= width
     return { answer: this.outcomes.idOf(outcomes), read: [...this.calls.view.read], isDrawn }
   }
@@ -101,8 +102,7 @@ export class ActionResults {
   draw(action: number, state: MachineState, pick: Picker): Draw | undefined {
     if (this.isKnownListed(action, state)) return undefined
     let picks: readonly OfferedPick[] | undefined
-    // A second call would only find the wide list that the first one kept.
-    const { outcomes, isDrawn, width } = this.#call(action, state, false, (call) => {
+    const { outcomes, isDrawn, width } = this.#call(action, state, true, (call) => {
       // The purity check repeats the picks of the first call.
       const result = pickedOutcome(this.#keepingWideList(action, state, call), picks ? positionPicker(picks) : pick)
       picks ??= [...call.picks]
@@ -128,7 +128,7 @@ export class ActionResults {
   #call(
     action: number,
     state: MachineState,
-    repeatsWide: boolean,
+    isDraw: boolean,
     evaluate: (call: PreparedCall) => CallResult,
   ): CallResult {
     const instance = this.actions[action]!
@@ -150,16 +150,19 @@ export class ActionResults {
       const isDue = isPurityCheckDue(++this.#callsOf[action]!)
       // A wide call counts as many, so that few of them are repeated.
       if (isWide) this.#callsOf[action]! += width
-      return isDue && (repeatsWide || !isWide)
+      // A second draw would only find the wide list that the first one kept.
+      return isDue && !(isDraw && isWide)
     }
     try {
       const result = this.calls.checked(place, compute, state, isRepeated, hasSameOutcomes)
       const { listener } = actionCalls
       const { config, variables } = this.calls.view
       if (typeof FAULTLINE_PAGE === 'undefined' && listener?.model === this.machine.name)
-        listener.onCall(instance, config, variables, result.outcomes.length > 0)
+        listener.onCall(instance, config, variables, result.outcomes.length > 0, repeatOf(result, isDraw, picks))
       return result
     } catch (error) {
+      // It is usually caught, and finding a source line is slow.
+      if (error instanceof TooManyOutcomes) throw error
       throw withChoices(markAssertion(locate(error)), instance.label, picks)
     }
   }
@@ -180,11 +183,20 @@ export class ActionResults {
   }
 }
 
+function repeatOf({ width }: CallResult, isDraw: boolean, picks: readonly OfferedPick[]): Repeat | undefined {
+  if (isDraw) return width > NARROW_OUTCOMES_MAX ? undefined : (call) => withPicker(positionPicker(picks), call)
+  return (call) => {
+    const combinations = new Combinations()
+    do withPicker(combinations.pick, call)
+    while (combinations.advance())
+  }
+}
+
 const hasSameOutcomes = (a: CallResult, b: CallResult): boolean =>
   a.outcomes.length === b.outcomes.length && a.outcomes.every((writes, i) => writes.join() === b.outcomes[i]!.join())
 
 function withChoices(error: unknown, action: string, picks: readonly OfferedPick[]): unknown {
-  if (!(error instanceof ModelError) || error instanceof TooManyOutcomes || picks.length === 0) return error
+  if (!(error instanceof ModelError) || picks.length === 0) return error
   const choices = picks.map(storedChoiceOf)
   failedChoices.set(error, { action, choices })
   error.message += `\nafter choosing ${choices.map(({ label, option }) => `${label} = ${canonicalText(option)}`).join(', ')}`

@@ -2,6 +2,7 @@
 import { describeNonBoolean } from '../base/describe.js'
 import { ModelError } from '../base/errors.js'
 import { isShipped } from '../base/shipped.js'
+import { TooManyOutcomes } from '../base/wide-work.js'
 import type { ModelGuards } from '../guards/model-guards.js'
 import { runGuarded } from '../guards/run-guarded.js'
 import { toModelError } from './definition-errors.js'
@@ -64,7 +65,7 @@ export class GuardedCalls {
       // The cause makes it a violation, as for a property that throws.
       throw new ModelError(location, describeNonBoolean(answer), { cause: new TypeError('not a boolean') })
     } catch (error) {
-      throw toModelError(error, location)
+      throw error instanceof TooManyOutcomes ? error : toModelError(error, location)
     }
   }
 }

@@ -9,6 +9,7 @@ import {
   actionCalls,
   actionInstancesOf,
   type ErasedStep,
+  type Repeat,
 } from '../../../kernel/machine-adapter/internal.js'
 import type { CodeRecorder, ProbeListener, Probes } from './probes.js'
 
@@ -33,7 +34,7 @@ export class ReachedActions implements CodeRecorder, ActionListener {
   readonly #isReached: Uint8Array
   /** By configuration and label. */
   readonly #steps = new WeakMap<object, ReadonlyMap<string, ErasedStep>>()
-  /** False once the copy has behaved differently. */
+  /** False once the copy has behaved differently, or a call could not be repeated. */
   #isFaithful = true
 
   constructor(
@@ -52,11 +53,22 @@ export class ReachedActions implements CodeRecorder, ActionListener {
     return this.#isFaithful ? [...this.#isReached.keys()].filter((id) => this.#isReached[id] === 1) : null
   }
 
-  onCall({ label }: ActionInstance, config: object, variables: object, isEnabled: boolean): void {
+  onCall(
+    { label }: ActionInstance,
+    config: object,
+    variables: object,
+    isEnabled: boolean,
+    repeat: Repeat | undefined,
+  ): void {
+    this.#isFaithful &&= repeat !== undefined
     if (!this.#isFaithful) return
     try {
-      const result = this.probes.during(this.#listener, () => this.#stepsIn(config).get(label)!(variables as never))
-      this.#isFaithful &&= result !== false || !isEnabled
+      const step = (current: never): unknown => this.#stepsIn(config).get(label)!(current)
+      let hasResult = false
+      repeat!(() => {
+        hasResult = this.probes.during(this.#listener, () => step(variables as never)) !== false || hasResult
+      })
+      this.#isFaithful &&= hasResult || !isEnabled
     } catch {
       this.#isFaithful = false
     }

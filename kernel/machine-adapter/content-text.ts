@@ -1,0 +1,18 @@
+/** A text of an interned value that depends only on its content. Successive states share most parts, so each part is converted once. */
+import { type Collection, isImmutable, isList, isMap, isRecord } from 'immutable'
+import { getOrInsert } from '../base/index.js'
+import { canonicalText, toJson } from '../base/json.js'
+
+const texts = new WeakMap<object, string>()
+
+export function contentTextOf(value: unknown): string {
+  if (!isImmutable(value)) return canonicalText(toJson(value))
+  return getOrInsert(texts, value, () => {
+    if (isList(value)) return `[${value.toArray().map(contentTextOf)}]`
+    const isKeyed = isRecord(value) || isMap(value)
+    const parts = Array.from(value as Collection<unknown, unknown>, (part) =>
+      isKeyed ? (part as unknown[]).map(contentTextOf).join(':') : contentTextOf(part),
+    )
+    return `${isRecord(value) ? 'record' : isKeyed ? 'map' : 'set'}{${parts.sort()}}`
+  })
+}
