@@ -101,14 +101,19 @@ export class ActionResults {
   /** Computes the outcome that `pick` selects. Returns `undefined` if the action is listed. */
   draw(action: number, state: MachineState, pick: Picker): Draw | undefined {
     if (this.isKnownListed(action, state)) return undefined
-    let picks: readonly OfferedPick[] | undefined
+    const answers: number[] = []
+    let picks: readonly OfferedPick[] = []
     const { outcomes, isDrawn, width } = this.#call(action, state, true, (call) => {
-      // The purity check repeats the picks of the first call.
-      const result = pickedOutcome(this.#keepingWideList(action, state, call), picks ? positionPicker(picks) : pick)
-      picks ??= [...call.picks]
-      return result
+      let asked = 0
+      // The purity check gets the answers of the first call.
+      const remembering: Picker = (label, options) => {
+        answers[asked] ??= pick(label, options)
+        return Math.min(answers[asked++]!, options.length - 1)
+      }
+      picks = call.picks
+      return pickedOutcome(this.#keepingWideList(action, state, call), remembering)
     })
-    if (isDrawn) return { next: outcomes[0] && applyWrites(state, outcomes[0]), picks: picks!, width }
+    if (isDrawn) return { next: outcomes[0] && applyWrites(state, outcomes[0]), picks, width }
     this.#learn(this.#listed, action, state, { answer: this.outcomes.idOf(outcomes), read: this.calls.view.read })
     return undefined
   }

@@ -313,7 +313,7 @@ export const NAMELESS: Readonly<Record<string, readonly string[]>> = {
   ],
   checkers: ['causal', 'levelNamed', 'levelsNear', 'reject'],
   properties: ['expectationOf', 'isLiveness', 'none'],
-  machine: ['anyValue', 'each', 'oneOf', 'range', 'subsetOf'],
+  machine: ['anyValue', 'between', 'choose', 'each', 'oneOf', 'range', 'subsetOf'],
   api: ['UsageError', 'defineAdapter'],
   simulation: ['keyValueStore', 'messageQueue', 'transactionalStore'],
   implementation: ['inProcess'],

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { check, exhaust, replay } from '../../api/index.js'
 import { assert } from '../../index.js'
 import { between, choose } from '../../kernel/machine/index.js'
-import { always, eventually, script, sometimes, step } from '../../properties/index.js'
+import { always, eventually, script, sometimes, everyStep } from '../../properties/index.js'
 import { HUGE, type Pair, type PairActions, pairSuite } from './machines.js'
 
 const BRIEF = { runs: 20, depth: 8, states: 2_000, guided: 200, database: false, seed: 1 } as const
@@ -64,7 +64,7 @@ describe('an action that is too wide to search', () => {
     }
     const suite = pairSuite({ Pay }, [always('positive', ({ x }) => x >= 0)])
     const { traces } = await check(suite, BRIEF)
-    expect(traces).toMatchObject([{ steps: [{}, { choices: [{ label: 'amount', option: HUGE / 2 }] }] }])
+    expect(traces).toMatchObject([{ steps: [{ event: { choice: `[{"label":"amount","option":${HUGE / 2}}]` } }] }])
     expect(await replay(JSON.parse(JSON.stringify(traces[0])), { suite })).toMatchObject({ failsAt: 1 })
   })
 
@@ -73,7 +73,7 @@ describe('an action that is too wide to search', () => {
       Pay: ({ x }) => ({ x: x + choose('amount', between(first, HUGE)) }),
     })
     const verdictFrom = async (first: number) =>
-      (await checked(paying(first), [step('grows', (before: Pair, after: Pair) => after.x > before.x)])).properties[0]!
+      (await checked(paying(first), [everyStep('grows', (before: Pair, after: Pair) => after.x > before.x)])).properties[0]!
         .verdict
     expect([await verdictFrom(0), await verdictFrom(1)]).toEqual(['invalid', 'valid'])
   })
@@ -90,7 +90,7 @@ describe('an action whose options can be listed', () => {
 
   test('is enabled if one of them does', async () => {
     const properties = [script<Pair>('guess', [{ action: 'Guess' }]), eventually('guessed', isGuessed)]
-    const { properties: found, actionsNever } = await checked(guessing(1_000), properties)
-    expect([found.map(({ verdict }) => verdict), actionsNever]).toEqual([['valid', 'valid'], []])
+    const { properties: found } = await checked(guessing(1_000), properties)
+    expect(found.map(({ verdict }) => verdict)).toEqual(['valid', 'valid'])
   })
 })

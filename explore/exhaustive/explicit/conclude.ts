@@ -74,6 +74,8 @@ export function exhaustVerdictOf(
   }
   const wait = undecidedWaitOf(property, report.diagnostics)
   if (finding.isStalled) return { ...common, ...noProgressVerdict(property, finding.probeError, wait) }
+  if (report.isTooWide)
+    return unknown('limit', `${report.reason}; a search needs fewer options, unlike the random runs of check`)
   if (report.end === 'stop' || report.end === 'running')
     return unknown(
       'interrupted',

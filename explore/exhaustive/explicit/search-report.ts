@@ -25,6 +25,8 @@ export interface SearchReport {
   readonly order: SearchOrder | 'symbolic'
   /** Why the search was stopped. */
   readonly reason?: string
+  /** @internal Set if it stopped at a step with too many outcomes, where more time would not help. */
+  readonly isTooWide?: true
   /** The property for which the search continues after the first violation. */
   readonly until?: string
   readonly untilTitle?: string | undefined

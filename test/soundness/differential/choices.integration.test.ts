@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest'
 import { check, exhaust } from '../../../api/index.js'
 import { choose, oneOf, range, variables } from '../../../kernel/machine/index.js'
-import { always, eventually, leadsTo, machineSuite, sometimes, step } from '../../../properties/index.js'
+import { always, eventually, leadsTo, machineSuite, sometimes, everyStep } from '../../../properties/index.js'
 import { randomSource } from '../../runs.js'
 import { tries } from '../../thorough.js'
 
@@ -68,7 +68,7 @@ function suiteOf(rules: readonly Rule[], outcomesOf: (rule: Rule, point: Point) 
   return machineSuite(points, [
     always('avoids the corner', (point) => !isCorner(point)),
     sometimes('turns', ({ y }) => y === 2),
-    step('moves', (before: Point, after: Point) => before.x !== after.x || before.y !== after.y),
+    everyStep('moves', (before: Point, after: Point) => before.x !== after.x || before.y !== after.y),
     eventually('advances', ({ x }) => x > 1),
     leadsTo(
       'returns',

@@ -1,7 +1,7 @@
 /**
  * Compares Faultline with other checkers, in one run on one machine. Run it manually: it fetches the peers and takes minutes.
  *
- *     npm run bench -- peers [porcupine] [porcupine-command] [fastlin] [stateright] [spin] [tlc] [small|full|long] [search …]
+ *     npm run bench -- peers [porcupine] [porcupine-command] [fastlin] [stateright] [spin] [tlc] [quint] [small|full|long] [search …]
  *
  * Small exhaustive searches (the default) verify that the state counts agree; the others measure speed. Naming searches, as
  * in `peers stateright full paxos-6 2pc-8`, keeps the recorded results of the others. An unavailable peer is reported as
@@ -10,6 +10,7 @@
 import { compareFastlin } from './fastlin.js'
 import { comparePorcupine } from './porcupine.js'
 import { comparePorcupineCommand } from './porcupine-command.js'
+import { compareQuint } from './quint.js'
 import { commandLineNameOf, type Search, SIZES, type Size } from './searches.js'
 import { compareSpin, spinSearches } from './spin.js'
 import { compareStateright, staterightSearches } from './stateright.js'
@@ -25,6 +26,7 @@ const peers: Readonly<Record<string, Peer>> = {
   porcupine: { run: comparePorcupine },
   'porcupine-command': { run: comparePorcupineCommand },
   fastlin: { run: compareFastlin },
+  quint: { run: compareQuint },
   stateright: { run: compareStateright, searches: staterightSearches },
   spin: { run: compareSpin, searches: spinSearches },
   tlc: { run: compareTlc, searches: tlcSearches },
