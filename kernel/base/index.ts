@@ -23,4 +23,4 @@ export {
   WHOLE_VALUE_LENGTH_MAX,
   withDistinctValues,
 } from './value.js'
-export { stepsOfWideWork, TooManyOutcomes, wideWorkSpent } from './wide-work.js'
+export { stepsOfWideWork, TooManyOutcomes, wideWorkSpent, workOfDraw } from './wide-work.js'

@@ -10,6 +10,9 @@ const OUTCOMES_PER_STEP = 16
 /** The number of steps that a budget is charged for this much wide work, which is counted in outcomes. */
 export const stepsOfWideWork = (outcomes: number): number => Math.floor(outcomes / OUTCOMES_PER_STEP)
 
+/** The work of drawing one outcome of an action that computed `width` for it. Nothing memoises a draw, so it is at least a step. */
+export const workOfDraw = (width: number): number => Math.max(OUTCOMES_PER_STEP, width)
+
 /**
  * The outcomes of a step could not all be listed. A search that meets this error stops without a proof. Code that has no such way
  * out reports it like any other error of the model, so that nothing is concluded from a part of the outcomes.

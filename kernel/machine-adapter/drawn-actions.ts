@@ -16,7 +16,7 @@ import { hasSameWords } from './packed-states.js'
 /** A later guard may reject most options, so a step draws this often before it turns to another action. */
 const DRAWS_MAX = 32
 /** After this many misses, the action is likely to be disabled, and listing its outcomes may show that sooner. */
-const MISSES_BEFORE_LISTING = 2
+const MISSES_BEFORE_LISTING = 6
 
 const changes = (state: MachineState, { next }: Draw): boolean => next !== undefined && !hasSameWords(state, next)
 
@@ -42,7 +42,7 @@ export function hasOutcome(
 }
 
 /** The number of combinations, if all made the same choices as this one. If it is 1, there is no other. */
-const combinationsLike = ({ picks }: Draw): number =>
+export const combinationsLike = ({ picks }: Draw): number =>
   picks.reduce((product, { options }) => product * options.length, 1)
 
 /** A shortcut after a draw that missed: all outcomes of a narrow action are cheap to compute, and are memoised. */

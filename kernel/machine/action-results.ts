@@ -113,6 +113,7 @@ export class ActionResults {
       picks = call.picks
       return pickedOutcome(this.#keepingWideList(action, state, call), remembering)
     })
+    if (isDrawn) for (const writes of outcomes) this.outcomes.noteDrawn(writes)
     if (isDrawn) return { next: outcomes[0] && applyWrites(state, outcomes[0]), picks, width }
     this.#learn(this.#listed, action, state, { answer: this.outcomes.idOf(outcomes), read: this.calls.view.read })
     return undefined

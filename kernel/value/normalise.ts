@@ -3,6 +3,7 @@
  * list their fields in different orders. Interning keeps the first one seen, which must not affect a run.
  */
 import { type Collection, hash, isList, isMap, isRecord, isSet, type List, Map, Set } from 'immutable'
+import { getOrInsert } from '../base/lookup.js'
 import { compareJson, toJson } from '../base/json.js'
 import { mapFields } from './digest.js'
 
@@ -39,6 +40,9 @@ export function normaliseValue(
 /** Immutable keeps up to this many entries in the order of their insertion, and more in a hash trie. */
 const INSERTION_ORDER_MAX = 8
 
+/** Immutable hashes a Record again on every call, and a growing set is normalised after each new member. */
+const recordHashes = new WeakMap<object, number>()
+
 /**
  * Whether the keys alone determine the order, so that the collection can go on sharing its structure with the one that it was
  * made from. Keys with equal hashes are adjacent, in the order of their insertion. Another copy of Immutable may hash differently.
@@ -50,7 +54,7 @@ function isOrderedByHash(collection: Collection<unknown, unknown> & { readonly s
   let previous: number | undefined
   let hasCollision = false
   collection.forEach((_, key) => {
-    const current = hash(key) | 0
+    const current = (isRecord(key) ? getOrInsert(recordHashes, key.asImmutable(), () => hash(key)) : hash(key)) | 0
     hasCollision ||= current === previous
     previous = current
   })

@@ -4,6 +4,7 @@ import { searchBounded } from '../../explore/analyses/bounded/index.js'
 import { compareDirectRuns } from '../../explore/analyses/direct/index.js'
 import { guidedSearch, replayPath } from '../../explore/random/guided/index.js'
 import { between, choose, each, MachineSystem, oneOf, range, variables } from '../../kernel/machine/index.js'
+import { machineOf } from '../../kernel/machine-adapter/internal.js'
 import { always, machineSuite } from '../../properties/index.js'
 import { suiteOf } from '../../properties/kinds/machine-protocol.js'
 import { exhaustMachine } from '../machines.js'
@@ -85,6 +86,12 @@ describe('a random run', () => {
     const request = { seed: 1, start: 0, count: 5, depth: 50, open: ['small'] }
     expect(sampler.batch({ ...request, until: ['small'] })).toMatchObject({ runs: 1, steps: 3 })
     expect(sampler.batch(request)).toMatchObject({ runs: 5, steps: 250 })
+  })
+
+  test('shows which variables its drawn steps have changed', () => {
+    const sampler = samplerOf(pairSuite({ Set: () => ({ x: choose('x', between(1, HUGE)), y: 0 }) }, [HOLDS]))
+    sampler.runAt(1, 0, 3)
+    expect(machineOf(sampler.system).system.changedVariables()).toEqual(['x'])
   })
 
   test('does not end while one option of thousands passes a guard', () => {

@@ -8,7 +8,7 @@ module deposits {
   var shares: str -> int
   var held: int
 
-  pure def total(of: str -> int): int = USERS.fold(0, (sum, user) => sum + of.get(user))
+  pure def total(amounts: str -> int): int = USERS.fold(0, (sum, user) => sum + amounts.get(user))
 
   action init = all {
     balance' = USERS.mapBy(_ => 100 * LEAST),
