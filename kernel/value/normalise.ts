@@ -3,8 +3,8 @@
  * list their fields in different orders. Interning keeps the first one seen, which must not affect a run.
  */
 import { type Collection, hash, isList, isMap, isRecord, isSet, type List, Map, Set } from 'immutable'
-import { getOrInsert } from '../base/lookup.js'
 import { compareJson, toJson } from '../base/json.js'
+import { getOrInsert } from '../base/lookup.js'
 import { mapFields } from './digest.js'
 
 /**

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { check, exhaust, replay } from '../../api/index.js'
 import { assert } from '../../index.js'
 import { between, choose } from '../../kernel/machine/index.js'
-import { always, eventually, script, sometimes, everyStep } from '../../properties/index.js'
+import { always, eventually, everyStep, script, sometimes } from '../../properties/index.js'
 import { HUGE, type Pair, type PairActions, pairSuite } from './machines.js'
 
 const BRIEF = { runs: 20, depth: 8, states: 2_000, guided: 200, database: false, seed: 1 } as const
@@ -73,8 +73,8 @@ describe('an action that is too wide to search', () => {
       Pay: ({ x }) => ({ x: x + choose('amount', between(first, HUGE)) }),
     })
     const verdictFrom = async (first: number) =>
-      (await checked(paying(first), [everyStep('grows', (before: Pair, after: Pair) => after.x > before.x)])).properties[0]!
-        .verdict
+      (await checked(paying(first), [everyStep('grows', (before: Pair, after: Pair) => after.x > before.x)]))
+        .properties[0]!.verdict
     expect([await verdictFrom(0), await verdictFrom(1)]).toEqual(['invalid', 'valid'])
   })
 })

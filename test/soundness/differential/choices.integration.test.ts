@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest'
 import { check, exhaust } from '../../../api/index.js'
 import { choose, oneOf, range, variables } from '../../../kernel/machine/index.js'
-import { always, eventually, leadsTo, machineSuite, sometimes, everyStep } from '../../../properties/index.js'
+import { always, eventually, everyStep, leadsTo, machineSuite, sometimes } from '../../../properties/index.js'
 import { randomSource } from '../../runs.js'
 import { tries } from '../../thorough.js'
 

@@ -40,9 +40,20 @@ export async function compareQuint(): Promise<void> {
 function measureRound(cli: string, model: string, seed: number): { readonly theirs: number; readonly ours: number } {
   // Outside the repository, whose tsconfig.json maps `faultline` to the sources.
   return withTemporaryFolder((folder) => {
-    for (const file of [`${model}.qnt`, `${model}.ts`]) copyFileSync(peerSource(`random/choices/${file}`), join(folder, file))
+    for (const file of [`${model}.qnt`, `${model}.ts`])
+      copyFileSync(peerSource(`random/choices/${file}`), join(folder, file))
     const run = (...args: readonly string[]) => timeProcess(process.execPath, [...args, '--seed', String(seed)], folder)
-    const theirs = run(cli, 'run', `${model}.qnt`, '--backend', 'typescript', '--invariant', 'safe', '--max-samples', '100000')
+    const theirs = run(
+      cli,
+      'run',
+      `${model}.qnt`,
+      '--backend',
+      'typescript',
+      '--invariant',
+      'safe',
+      '--max-samples',
+      '100000',
+    )
     const ours = run(COMMAND, 'check', `${model}.ts`, '--config', 'bug', '--workers', '1')
     return { theirs: secondsToBug(theirs, '[violation]'), ours: secondsToBug(ours, 'VIOLATED') }
   })
@@ -56,12 +67,15 @@ function secondsToBug({ end, cpu, stdout, stderr }: TimedProcess, violation: str
 /** Installs Quint into a cached temporary folder, or returns the reason why it cannot. */
 function findQuint(): { readonly cli: string } | { readonly absent: string } {
   const given = process.env.FAULTLINE_QUINT
-  if (given !== undefined) return existsSync(given) ? { cli: given } : { absent: `FAULTLINE_QUINT names ${given}, which does not exist` }
+  if (given !== undefined)
+    return existsSync(given) ? { cli: given } : { absent: `FAULTLINE_QUINT names ${given}, which does not exist` }
   const folder = join(tmpdir(), 'faultline-peers', `quint-${VERSION}`)
   const cli = join(folder, 'node_modules/@informalsystems/quint/dist/src/cli.js')
   if (existsSync(cli)) return { cli }
   mkdirSync(folder, { recursive: true })
   const install = ['install', '--prefix', folder, '--ignore-scripts', `@informalsystems/quint@${VERSION}`]
   const { stderr, error } = spawnSync('npm', install, { encoding: 'utf8' })
-  return existsSync(cli) ? { cli } : { absent: `npm could not install it: ${error?.message ?? stderr.trim().split('\n')[0]}` }
+  return existsSync(cli)
+    ? { cli }
+    : { absent: `npm could not install it: ${error?.message ?? stderr.trim().split('\n')[0]}` }
 }
