@@ -5,13 +5,13 @@ import { canonicalText, toJson } from '../base/json.js'
 
 const texts = new WeakMap<object, string>()
 
-export function contentTextOf(value: unknown): string {
+export function internedTextOf(value: unknown): string {
   if (!isImmutable(value)) return canonicalText(toJson(value))
   return getOrInsert(texts, value, () => {
-    if (isList(value)) return `[${value.toArray().map(contentTextOf)}]`
+    if (isList(value)) return `[${value.toArray().map(internedTextOf)}]`
     const isKeyed = isRecord(value) || isMap(value)
     const parts = Array.from(value as Collection<unknown, unknown>, (part) =>
-      isKeyed ? (part as unknown[]).map(contentTextOf).join(':') : contentTextOf(part),
+      isKeyed ? (part as unknown[]).map(internedTextOf).join(':') : internedTextOf(part),
     )
     return `${isRecord(value) ? 'record' : isKeyed ? 'map' : 'set'}{${parts.sort()}}`
   })

@@ -4,7 +4,7 @@
  * no result depends on what is memoised.
  */
 import { NARROW_OUTCOMES_MAX, TooManyOutcomes } from '../base/wide-work.js'
-import type { Draw } from '../machine/action-results.js'
+import type { DrawnOutcome } from '../machine/action-results.js'
 import type { Picker } from '../machine/choose.js'
 import { Combinations } from '../machine/combinations.js'
 import type { MachineSystem } from '../machine/machine-system.js'
@@ -18,7 +18,8 @@ const DRAWS_MAX = 32
 /** After this many misses, the action is likely to be disabled, and listing its outcomes may show that sooner. */
 const MISSES_BEFORE_LISTING = 6
 
-const changes = (state: MachineState, { next }: Draw): boolean => next !== undefined && !hasSameWords(state, next)
+const changes = (state: MachineState, { next }: DrawnOutcome): boolean =>
+  next !== undefined && !hasSameWords(state, next)
 
 /** Whether any outcome of an action satisfies `test`. Returns `undefined` if it has more combinations than `max`. */
 export function hasOutcome(
@@ -42,11 +43,11 @@ export function hasOutcome(
 }
 
 /** The number of combinations, if all made the same choices as this one. If it is 1, there is no other. */
-export const combinationsLike = ({ picks }: Draw): number =>
+export const combinationsLike = ({ picks }: DrawnOutcome): number =>
   picks.reduce((product, { options }) => product * options.length, 1)
 
 /** A shortcut after a draw that missed: all outcomes of a narrow action are cheap to compute, and are memoised. */
-const isSurelyDisabled = (system: MachineSystem, action: number, state: MachineState, missed: Draw): boolean =>
+const isSurelyDisabled = (system: MachineSystem, action: number, state: MachineState, missed: DrawnOutcome): boolean =>
   Math.max(missed.width, combinationsLike(missed)) <= NARROW_OUTCOMES_MAX &&
   hasOutcome(system, action, state, (words) => !hasSameWords(state, words), NARROW_OUTCOMES_MAX) === false
 
@@ -56,7 +57,7 @@ export function drawChange(
   action: number,
   state: MachineState,
   pick: Picker,
-): Draw | null | undefined {
+): DrawnOutcome | null | undefined {
   for (let draws = 0; draws < DRAWS_MAX; draws++) {
     const draw = system.draw(action, state, pick)
     if (draw === undefined || changes(state, draw)) return draw
@@ -92,7 +93,7 @@ export function enablednessOf(system: MachineSystem, action: number, state: Mach
 
 export interface OutcomeSample {
   /** One draw for each distinct next state, which may be the state itself. */
-  readonly draws: readonly Draw[]
+  readonly draws: readonly DrawnOutcome[]
   readonly isComplete: boolean
 }
 
@@ -103,7 +104,7 @@ export function sampleOutcomes(
   state: MachineState,
   size: number,
 ): OutcomeSample | undefined {
-  const found = new Map<string, Draw>()
+  const found = new Map<string, DrawnOutcome>()
   const add = (pick: Picker): boolean => {
     const draw = system.draw(action, state, pick)
     if (draw?.next !== undefined && !found.has(draw.next.join())) found.set(draw.next.join(), draw)
@@ -130,7 +131,7 @@ export function drawLeadingTo(
   action: number,
   state: MachineState,
   next: MachineState,
-): Draw | undefined {
+): DrawnOutcome | undefined {
   const combinations = new Combinations()
   do {
     const draw = system.draw(action, state, combinations.pick)

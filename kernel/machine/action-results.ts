@@ -28,7 +28,7 @@ import { leafOf, ReadTrees, UNANSWERED } from './read-trees.js'
 declare const FAULTLINE_PAGE: true | undefined
 
 /** One combination of the choices of a drawn action. */
-export interface Draw {
+export interface DrawnOutcome {
   /** `undefined` if the action is disabled for these picks. It may equal the state before. */
   readonly next: MachineState | undefined
   readonly picks: readonly OfferedPick[]
@@ -99,7 +99,7 @@ export class ActionResults {
   }
 
   /** Computes the outcome that `pick` selects. Returns `undefined` if the action is listed. */
-  draw(action: number, state: MachineState, pick: Picker): Draw | undefined {
+  draw(action: number, state: MachineState, pick: Picker): DrawnOutcome | undefined {
     if (this.isKnownListed(action, state)) return undefined
     const answers: number[] = []
     let picks: readonly OfferedPick[] = []

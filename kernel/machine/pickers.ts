@@ -2,7 +2,7 @@
 import { isImmutable } from 'immutable'
 import { canonicalText, type Json, toJson } from '../base/json.js'
 import { NARROW_OUTCOMES_MAX } from '../base/wide-work.js'
-import { isList, type Options, optionAt, type Picker } from './choose.js'
+import { isOptionList, type Options, optionAt, type Picker } from './choose.js'
 
 /** An answer to a choice, by position. It is valid only in the state in which it was given. */
 export interface PickedIndex {
@@ -87,7 +87,7 @@ export function valuePicker(choices: readonly StoredChoice[], isLenient: boolean
 }
 
 function indexOfChoice({ option, repeat = 0 }: StoredChoice, options: Options): number {
-  if (!isList(options)) {
+  if (!isOptionList(options)) {
     const index = Number.isInteger(option) ? (option as number) - options.first : -1
     return index >= 0 && index < options.length ? index : -1
   }
@@ -98,7 +98,7 @@ function indexOfChoice({ option, repeat = 0 }: StoredChoice, options: Options): 
 
 /** The nearest number of an interval, or the option of a list whose text differs in the shortest stretch. */
 function indexOfSimilar({ option }: StoredChoice, options: Options): number {
-  if (!isList(options)) return typeof option === 'number' && option > options.first ? options.length - 1 : 0
+  if (!isOptionList(options)) return typeof option === 'number' && option > options.first ? options.length - 1 : 0
   const wanted = canonicalText(option)
   const scores = options.map((each) => commonEndsLength(optionText(each), wanted))
   return scores.reduce((best, score, i) => (score > scores[best]! ? i : best), 0)
@@ -115,7 +115,7 @@ function commonEndsLength(a: string, b: string): number {
 export function storedChoiceOf({ label, index, options }: OfferedPick): StoredChoice {
   const option = optionJson(optionAt(options, index))
   const text = canonicalText(option)
-  const repeat = isList(options) ? options.filter((each, i) => i < index && optionText(each) === text).length : 0
+  const repeat = isOptionList(options) ? options.filter((each, i) => i < index && optionText(each) === text).length : 0
   return { label, option, ...(repeat > 0 && { repeat }) }
 }
 

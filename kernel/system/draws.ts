@@ -45,15 +45,6 @@ const allAlternatives = (system: SystemTables, state: State, event: number): Alt
   isComplete: true,
 })
 
-/** Returns all alternatives of an enabled event, except that a wide action of a machine gives about twice `size`. */
-export const sampleAlternatives = (
-  system: SystemTables,
-  state: State,
-  event: number,
-  size: number,
-): AlternativeSample =>
-  system.native?.sample(state[0]!, operandOf(event), size) ?? allAlternatives(system, state, event)
-
 const FALLBACK_SAMPLE_SIZE = 8
 
 /** Returns all alternatives of an enabled event if they can be listed, and otherwise a sample. */
@@ -62,6 +53,8 @@ export function listAlternatives(system: SystemTables, state: State, event: numb
     return allAlternatives(system, state, event)
   } catch (error) {
     if (!(error instanceof TooManyOutcomes)) throw error
-    return sampleAlternatives(system, state, event, FALLBACK_SAMPLE_SIZE)
+    const sample = system.native?.sample(state[0]!, operandOf(event), FALLBACK_SAMPLE_SIZE)
+    if (sample === undefined) throw error
+    return sample
   }
 }

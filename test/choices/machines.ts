@@ -1,8 +1,8 @@
 /** Small machines that choose, and the ways in which the tests of this folder run them. */
 import { buildCounterexample, Sampler } from '../../explore/index.js'
-import { anyValue, variables } from '../../kernel/machine/index.js'
+import { anyValue, type MachineView, variables } from '../../kernel/machine/index.js'
 import type { ActionStep } from '../../kernel/machine/machine.js'
-import { type MachineSuite, machineSuite } from '../../properties/index.js'
+import { type MachineSuite, machineSuite, type Property } from '../../properties/index.js'
 import { suiteOf } from '../../properties/kinds/machine-protocol.js'
 import { machineTraceOf } from '../../traces/machine/index.js'
 
@@ -25,7 +25,7 @@ export const pairMachine = (actions: PairActions, constraint?: (state: Pair) => 
     ...(constraint && { constraint: () => constraint }),
   })
 
-type PairProperties = Parameters<typeof machineSuite<ReturnType<typeof pairMachine>>>[1]
+type PairProperties = readonly Property<MachineView<ReturnType<typeof pairMachine>>>[]
 
 export const pairSuite = (actions: PairActions, properties: PairProperties) =>
   machineSuite(pairMachine(actions), properties)

@@ -50,7 +50,7 @@ test('a value shrinks although a later step chooses it from a set', () => {
     }),
   })
   const { steps } = counterexampleOf(machineSuite(mail, [always('small', ({ got }) => got < 1000)]))
-  expect(steps.map(({ choices }) => choices?.[0]!.option)).toEqual([undefined, 1000, 1000])
+  expect(steps.map(({ choices }) => choices?.[0]?.option)).toEqual([undefined, 1000, 1000])
 })
 
 test('options that JSON cannot tell apart are stored by their position among those', () => {

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { DivergenceSampler } from '../../explore/random/sample/diverge.js'
 import { schedulerDefault } from '../../explore/walks/schedulers/index.js'
-import { ANY, oneOf, range, subsetOf, variables } from '../../kernel/machine/index.js'
+import { ANY, between, choose, oneOf, range, subsetOf, variables } from '../../kernel/machine/index.js'
 import { always, machineSuite } from '../../properties/index.js'
 import { suiteOf } from '../../properties/kinds/machine-protocol.js'
 import { renderDivergence } from '../render/compare/comparison.js'
@@ -74,7 +74,7 @@ test('reports an action or a successor state that only one machine has', () => {
   expect(lastStep(cheat, 'base')).toBeUndefined()
   expect(drawn(cheat)).toMatchInlineSnapshot(`
     "≠ DIFFERENT: After the same first step, the variant can take “Cheat”, and the base cannot.
-      counter against other · config only {} · seed 1, run 3 · 2 steps ·
+      counter against other · config only {} · seed 1, run 0 · 2 steps ·
         1-minimal (no step can be removed)
     ────────────────────────────────────────────────────────────────────────────────────────────────────
        0 start  n 0; seen {}
@@ -124,7 +124,7 @@ test('reports different initial states, whether there is one or several', () => 
   )
   expect(drawn(divergencePoint(from(starts[1]), from(starts[3]))!)).toMatchInlineSnapshot(`
     "≠ DIFFERENT: The base and the variant start differently.
-      counter against other · config only {} · seed 1, run 0 · 0 steps (shrunk from 3) ·
+      counter against other · config only {} · seed 1, run 0 · 0 steps (shrunk from 1) ·
         1-minimal (no step can be removed)
     ────────────────────────────────────────────────────────────────────────────────────────────────────
     START     before the first step
@@ -147,4 +147,12 @@ test('refuses machines with different variables', () => {
   expect(() => divergencePoint(variant)).toThrow(
     'expected the variables of counter, with which it is compared: ["n","seen"], got ["m"]',
   )
+})
+
+test('compares actions that are too wide to list by their choices, and calls no step impossible', () => {
+  const adding = (label: string, modulus: number) =>
+    protocol({ Add: () => ({ n: choose(label, between(0, 10 ** 12)) % modulus }) })
+  expect(divergencePoint(adding('amount', 90), adding('amount', 90))).toBeUndefined()
+  expect(divergencePoint(adding('amount', 91), adding('amount', 90))).toMatchObject({ step: 1, kind: 'effects' })
+  expect(() => divergencePoint(adding('sum', 90), adding('amount', 90))).toThrow('too many to compare')
 })

@@ -1,4 +1,6 @@
 /** Runs two protocols in lockstep to find their first divergence. */
+import { TooManyOutcomes } from '../../kernel/base/index.js'
+import type { ScheduledEvent } from '../../kernel/index.js'
 import {
   type ChosenEvent,
   canonicalText,
@@ -12,8 +14,9 @@ import {
   systemKind,
   toJson,
 } from '../../kernel/index.js'
+import { listAlternatives } from '../../kernel/internal.js'
 import { START } from '../../kernel/machine-adapter/internal.js'
-import { isEnabled, listAlternatives } from '../../kernel/system/index.js'
+import { isEnabled } from '../../kernel/system/index.js'
 import { actionLabelOf, choicesLeadingTo, describeOutcome, storedChoicesOf } from '../machine/index.js'
 import { SystemComparator } from './counterpart.js'
 
@@ -109,8 +112,8 @@ class ScheduleReplayer {
     if (this.#actions.has(reaction)) return this.#actions.get(reaction)
     const event = describe(this.from, states[step]!, choices[step]!)
     const after = localJson(this.from, states[step + 1]![0]!)
-    const { exact, all } = choicesLeadingTo(other, actionLabelOf(event), after, storedChoicesOf(event))
-    const found = exact ?? (all.length === 1 ? all[0] : undefined)
+    const { exact, all, isSampled } = choicesLeadingTo(other, actionLabelOf(event), after, storedChoicesOf(event))
+    const found = exact ?? (isSampled ? withSameChoices(other, event) : all.length === 1 ? all[0] : undefined)
     this.#actions.set(reaction, found)
     return found
   }
@@ -159,6 +162,16 @@ export function choicesOffered(run: Run, step: number, other: Run): string[] | u
     })
   })
   return named.length === 0 ? undefined : named.filter((label) => label !== '')
+}
+
+/** An action that is too wide to list is followed by its choices. Without those, nothing shows that the step is impossible. */
+function withSameChoices(other: Run, event: ScheduledEvent): ChosenEvent {
+  const same = storedChoicesOf(event) && other.resolve(event)
+  if (same !== undefined) return same
+  throw new TooManyOutcomes(
+    `${other.system.cluster.protocol.name}: ${actionLabelOf(event)}`,
+    'the two machines offer different choices, and there are too many to compare their outcomes; use a configuration with fewer options',
+  )
 }
 
 const textOf = (value: unknown): string => canonicalText(toJson(value) as Json)
