@@ -1,7 +1,7 @@
 /** The steps that a line allows in a state, and the removal of needless ones from a run that follows a script. */
 
 import { type ChosenEvent, catchModelError, type State, type System } from '../../kernel/index.js'
-import { listAlternatives } from '../../kernel/internal.js'
+import { listAlternatives } from '../../kernel/system/draws/index.js'
 import type { ScriptDialect, StepFilter } from './dialect.js'
 
 export interface SearchLine extends StepFilter {

@@ -4,7 +4,7 @@
  */
 import { getOrInsert } from '../../kernel/base/index.js'
 import { type ChosenEvent, EVENT, eventOf, operandOf, type Run } from '../../kernel/index.js'
-import { drawSeed, LISTED, listAlternatives } from '../../kernel/internal.js'
+import { drawSeed, LISTED, listAlternatives } from '../../kernel/system/draws/index.js'
 import type { RandomSource } from './schedulers/index.js'
 import { pick } from './schedulers/scheduler.js'
 

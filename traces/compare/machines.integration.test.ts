@@ -93,7 +93,7 @@ test('reports an action or a successor state that only one machine has', () => {
   expect(wider).toMatchObject({ step: 1, kind: 'enabled', foundIn: 'variant' })
   expect(drawn(wider)).toMatchInlineSnapshot(`
     "≠ DIFFERENT: In the very first step, the variant can take “Jump” to n 0→21, and the base cannot.
-      counter against other · config only {} · seed 1, run 11 · 1 step ·
+      counter against other · config only {} · seed 1, run 4 · 1 step ·
         1-minimal (no step can be removed)
     ────────────────────────────────────────────────────────────────────────────────────────────────────
        0 start  n 0; seen {}

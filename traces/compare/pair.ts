@@ -14,8 +14,8 @@ import {
   systemKind,
   toJson,
 } from '../../kernel/index.js'
-import { listAlternatives } from '../../kernel/internal.js'
 import { START } from '../../kernel/machine-adapter/internal.js'
+import { listAlternatives } from '../../kernel/system/draws/index.js'
 import { isEnabled } from '../../kernel/system/index.js'
 import { actionLabelOf, choicesLeadingTo, describeOutcome, storedChoicesOf } from '../machine/index.js'
 import { SystemComparator } from './counterpart.js'

@@ -1,6 +1,6 @@
 /** Shrinks the values that the actions of a machine chose, each towards its first option. */
 import { catchModelError, describe, ModelError, operandOf, type Run } from '../../kernel/index.js'
-import { isDrawnLabel } from '../../kernel/internal.js'
+import { isDrawnLabel } from '../../kernel/system/draws/index.js'
 
 /** A failure often depends on the parity or the remainder of a value, so this many of the first options are tried one by one. */
 const FIRST_OPTIONS = 4

@@ -9,7 +9,7 @@ import {
   type System,
   systemKind,
 } from '../../../kernel/index.js'
-import { listAlternatives } from '../../../kernel/internal.js'
+import { listAlternatives } from '../../../kernel/system/draws/index.js'
 import { ASSERTION_MARKER, type FailedAssertion } from '../../../kernel/vocabulary/assertions/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { ReplayMismatch, systemOf, type Trace, traceKind } from '../../../traces/index.js'

@@ -12,7 +12,7 @@ import {
   type State,
   type System,
 } from '../../../kernel/index.js'
-import { drawAlternative, isDrawnAlternative, listAlternatives } from '../../../kernel/internal.js'
+import { drawAlternative, isDrawnAlternative, listAlternatives } from '../../../kernel/system/draws/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { ReportChoice } from '../../../traces/report/index.js'
 import type { Judge } from '../../judging/judge.js'

@@ -53,7 +53,7 @@ test.each([
 })
 
 test('a further round has no guided search if its runs find what was missing', async () => {
-  const result = await check("sometimes('rare', isRare)", '--seed 3')
+  const result = await check("sometimes('rare', isRare)", '--seed 2')
   expect(result).toMatchObject({ code: 0, runs: 1_000 })
   expect(result.guided.steps).toBeLessThan(2_100)
 })

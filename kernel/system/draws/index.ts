@@ -5,11 +5,13 @@
  * all of them is right by default. Code that needs only one or a few asks here. For a drawn action of a machine, it gets *drawn
  * alternatives*. These are negative, stand outside that count, and are valid only in their own state and system.
  */
-import { TooManyOutcomes } from '../base/wide-work.js'
-import { operandOf } from './events.js'
-import type { State } from './layout.js'
-import { LISTED } from './native-node.js'
-import type { SystemTables } from './tables.js'
+import { TooManyOutcomes } from '../../base/wide-work.js'
+import { operandOf } from '../events.js'
+import type { State } from '../layout.js'
+import { LISTED } from '../native-node.js'
+import type { SystemTables } from '../tables.js'
+
+export { LISTED }
 
 interface Integers {
   nextInt(min: number, max: number): number
