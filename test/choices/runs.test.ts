@@ -2,12 +2,16 @@
 import { describe, expect, test } from 'vitest'
 import { searchBounded } from '../../explore/analyses/bounded/index.js'
 import { compareDirectRuns } from '../../explore/analyses/direct/index.js'
+import { protocolChecker } from '../../explore/exhaustive/model/protocol-instance.js'
+import { Sampler } from '../../explore/index.js'
 import { guidedSearch, replayPath } from '../../explore/random/guided/index.js'
+import type { AnyView } from '../../kernel/index.js'
 import { between, choose, each, MachineSystem, oneOf, range, variables } from '../../kernel/machine/index.js'
 import { machineOf } from '../../kernel/machine-adapter/internal.js'
-import { always, machineSuite } from '../../properties/index.js'
+import { type AnyProperty, always, machineSuite } from '../../properties/index.js'
 import { suiteOf } from '../../properties/kinds/machine-protocol.js'
 import { exhaustMachine } from '../machines.js'
+import { erased, ToyState, toy, toyWords } from '../protocols.js'
 import { HUGE, type PairActions, pairMachine, pairSuite, samplerOf } from './machines.js'
 
 const HOLDS = always<{ x: number }>('holds', ({ x }) => x >= 0)
@@ -171,4 +175,42 @@ test.each([
   const { protocol, properties } = suiteOf(pairSuite({ Add }, [HOLDS]))
   const reportOf = () => compareDirectRuns(protocol, properties, {}, 1)
   expect(reportOf().divergent).toEqual(divergent)
+})
+
+describe('a handler with many outcomes counts as work', () => {
+  function adding(width: number) {
+    const work = { calls: 0 }
+    const ping = { type: 'ping', n: 0 } as const
+    const { next, send } = toyWords
+    const receive = {
+      ping: (state: ToyState) => {
+        work.calls++
+        const sums = range(1, width).map((amount) => (state.count + amount) % width)
+        return toyWords.choose(
+          Object.fromEntries(sums.map((sum) => [`to ${sum}`, next(state.set('count', sum), send('node', ping))])),
+        )
+      },
+    }
+    const protocol = erased(toy({ init: () => next(ToyState(), send('node', ping)), receive }))
+    const properties = [
+      always<AnyView>('holds', ({ nodes }) => (nodes.node![0] as ToyState).count >= 0),
+    ] as AnyProperty[]
+    return { work, protocol, properties }
+  }
+
+  test('in direct runs and guided search', () => {
+    const { work, protocol, properties } = adding(320)
+    compareDirectRuns(protocol, properties, {}, 100)
+    expect(work.calls).toBeLessThan(40)
+    const request = { strategy: 'bursts', seed: 1, steps: 100, depth: 5, open: ['holds'], until: [] } as const
+    expect(guidedSearch(new Sampler(protocol, properties), request).rollouts).toBe(1)
+  })
+
+  test.each([
+    [64, 'stop'],
+    [63, 'complete'],
+  ])('in a search with a budget: with %i outcomes, it ends with %s', (width, end) => {
+    const { protocol, properties } = adding(width)
+    expect(protocolChecker(protocol, properties, { wideWorkMax: 500 }).run().end).toBe(end)
+  })
 })
