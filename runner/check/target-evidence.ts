@@ -28,6 +28,8 @@ export interface TargetEvidence {
   readonly furtherBudgets?: readonly BudgetName[]
   /** The liveness properties whose search hit its state limit or was disabled. Runs and further rounds go on looking for their violations. */
   readonly unfinishedLiveness?: readonly string[]
+  /** Set if the liveness search stopped at an action with too many outcomes. */
+  readonly isTooWideForLiveness?: true
   /** Why the runs ended early, if they did. No further round begins then. */
   readonly interrupted: string | undefined
   /** Whether a stop came before the searches had ended. The verdicts stand, but a pass without a proof is not presented as a pass. */

@@ -6,10 +6,12 @@ import {
   EVENT,
   localJson,
   type NodeId,
+  operandOf,
   type Run,
   type ScheduledEvent,
 } from '../../kernel/index.js'
 import { resolveAlternative } from '../../kernel/internal.js'
+import { isDrawnLabel, listAlternatives } from '../../kernel/system/draws/index.js'
 import { isEnabled } from '../../kernel/system/index.js'
 import { mostAlike } from './contents.js'
 import { eventSubjectOf, type LabelledEvent, participantsOf } from './labels.js'
@@ -40,6 +42,14 @@ export function resolveLabel(run: Run, label: LabelledEvent, matching: Matching)
 /** An event of the same system is resolved by its id, without comparing content. */
 function equalStep(run: Run, { scheduled, origin }: LabelledEvent): ChosenEvent | undefined {
   if (origin?.system !== run.system) return run.resolve(scheduled)
+  // Following a drawn step shows that its action is enabled, which saves a call.
+  if (
+    'choice' in scheduled &&
+    run.system.native &&
+    isDrawnLabel(scheduled.choice) &&
+    !alternativeOf(run, origin.event, scheduled)
+  )
+    return undefined
   return isEnabled(run.system, run.last, origin.event) ? alternativeOf(run, origin.event, scheduled) : undefined
 }
 
@@ -52,10 +62,10 @@ export function closestStep(run: Run, label: LabelledEvent, events: readonly num
   const closest = mostAlike(events, (each) => describeEnabled(run, each), wanted)
   const event = closest.find((each) => each === events[position]) ?? closest[0]
   if (event === undefined) return undefined
-  const steps = Array.from({ length: system.alternativeCount(last, event) }, (_, alternative) => ({
-    event,
-    alternative,
-  }))
+  const drawn = 'choice' in scheduled && isDrawnLabel(scheduled.choice) ? scheduled.choice : undefined
+  const similar = drawn && system.native?.withLabel(last[0]!, operandOf(event), drawn, true)
+  if (typeof similar === 'number') return { event, alternative: similar }
+  const steps = listAlternatives(system, last, event).alternatives.map((alternative) => ({ event, alternative }))
   if (outcome === undefined) return mostAlike(steps, (step) => describe(system, last, step), scheduled)[0]
   const stateAfter = ({ alternative }: ChosenEvent) => localJson(system, system.successor(last, event, alternative)[0]!)
   return mostAlike(steps, stateAfter, outcome)[0]

@@ -68,6 +68,6 @@ function labelsOfSchedule(trace: Trace): LabelledEvent[] {
 function labelsOfStates(trace: Trace, follower: System): LabelledEvent[] {
   const steps = machineTraceOf(trace)
     .steps.slice(1 - systemKind(follower).setupSteps(follower))
-    .map(({ action, state }) => ({ action: action ?? START, state }))
+    .map(({ action, choices, state }) => ({ action: action ?? START, choices, state }))
   return scheduleOfSteps(steps).map((scheduled, i) => ({ scheduled, position: 0, outcome: steps[i]!.state }))
 }

@@ -55,7 +55,8 @@ export class ShrinkBudget {
   spendOn(pass: ShrinkPass, { system, reactions, length }: Run): void {
     this.spend(pass, length)
     for (const id of reactions) {
-      const outcomes = id < 0 ? 0 : wideWorkOf(system.reactions.reaction(id).alternatives)
+      const outcomes =
+        id < 0 ? 0 : (system.native?.costOf(~id)?.work ?? wideWorkOf(system.reactions.reaction(id).alternatives))
       if (outcomes === 0) continue
       const paid = getOrInsert(this.#paid, system, () => new Set())
       if (!paid.has(id)) this.spend(pass, outcomes * WORK_PER_OUTCOME)

@@ -68,10 +68,15 @@ async function continueRuns(state: CheckState): Promise<void> {
   const runs =
     round.stepsMax === undefined ? round.runs : target.caughtBy === null ? 0 : done + Math.max(1, state.runs.runs)
   const dueAfter = (count: number): number => Math.min(CONTINUATIONS_MAX, Math.ceil(count / RUNS_PER_CONTINUATION))
-  const continuations = Math.max(0, dueAfter(runs) - dueAfter(done))
+  // A continuation needs every outcome of an action. Without them, runs can only show a violation, by getting stuck.
+  const mayContinue = evidence.isTooWideForLiveness !== true
+  const continuations = mayContinue ? Math.max(0, dueAfter(runs) - dueAfter(done)) : 0
   // Runs cannot show that an expected violation is absent.
   const untested = target.notSampled!.flatMap((each) =>
-    properties.includes(each.name) && expected(target, each) !== 'refuted' && !ledger.about(each.name).sampled
+    mayContinue &&
+    properties.includes(each.name) &&
+    expected(target, each) !== 'refuted' &&
+    !ledger.about(each.name).sampled
       ? each.name
       : [],
   )

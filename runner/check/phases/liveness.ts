@@ -121,6 +121,7 @@ async function searchWithin(state: CheckState, properties: readonly AnyProperty[
     ledger.add(...outcome.target.properties.flatMap((property) => factsOf(property, outcome, states)))
     for (const finding of report?.findings ?? []) state.noteForcedOutcomes(finding)
     if (report?.error !== undefined) throw searchErrorOf(report)
+    if (report?.isTooWide) evidence.isTooWideForLiveness = true
     if (report?.end === 'states') {
       await searchWithoutDelays(state, open, states)
       await searchDeclared(state, open, states)
@@ -128,7 +129,7 @@ async function searchWithin(state: CheckState, properties: readonly AnyProperty[
   }
   const isDisabled = round.livenessStates.max === 0 && !toModel(target.protocol).hasConstraint
   evidence.unfinishedLiveness = (target.notSampled ?? []).flatMap(({ name }) =>
-    isDisabled || ledger.about(name).searched?.end === 'states' ? name : [],
+    isDisabled || evidence.isTooWideForLiveness || ledger.about(name).searched?.end === 'states' ? name : [],
   )
 }
 
