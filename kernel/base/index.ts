@@ -23,3 +23,11 @@ export {
   WHOLE_VALUE_LENGTH_MAX,
   withDistinctValues,
 } from './value.js'
+export {
+  NARROW_OUTCOMES_MAX,
+  stepsOfWideWork,
+  TooManyOutcomes,
+  wideWorkOf,
+  wideWorkSpent,
+  workOfDraw,
+} from './wide-work.js'

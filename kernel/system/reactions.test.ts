@@ -1,8 +1,8 @@
 /** Handlers with many outcomes. */
 import { expect, test } from 'vitest'
 import { erased, ToyState, toy, toyWords } from '../../test/protocols.js'
+import { NARROW_OUTCOMES_MAX } from '../base/wide-work.js'
 import { Run, System } from '../index.js'
-import { NARROW_OUTCOMES_MAX } from './reactions.js'
 
 const { next, send, choose } = toyWords
 const ping = { type: 'ping', n: 0 } as const

@@ -1,4 +1,6 @@
 /** Runs two protocols in lockstep to find their first divergence. */
+import { TooManyOutcomes } from '../../kernel/base/index.js'
+import type { ScheduledEvent } from '../../kernel/index.js'
 import {
   type ChosenEvent,
   canonicalText,
@@ -13,8 +15,9 @@ import {
   toJson,
 } from '../../kernel/index.js'
 import { START } from '../../kernel/machine-adapter/internal.js'
+import { listAlternatives } from '../../kernel/system/draws/index.js'
 import { isEnabled } from '../../kernel/system/index.js'
-import { actionLabelOf, choicesLeadingTo, describeOutcome } from '../machine/index.js'
+import { actionLabelOf, choicesLeadingTo, describeOutcome, storedChoicesOf } from '../machine/index.js'
 import { SystemComparator } from './counterpart.js'
 
 export interface DivergencePoint {
@@ -107,9 +110,10 @@ class ScheduleReplayer {
   #sameAction({ states, choices, reactions }: Run, step: number, other: Run): ChosenEvent | undefined {
     const reaction = reactions[step]!
     if (this.#actions.has(reaction)) return this.#actions.get(reaction)
-    const action = actionLabelOf(describe(this.from, states[step]!, choices[step]!, false))
-    const { exact, all } = choicesLeadingTo(other, action, localJson(this.from, states[step + 1]![0]!))
-    const found = exact ?? (all.length === 1 ? all[0] : undefined)
+    const event = describe(this.from, states[step]!, choices[step]!)
+    const after = localJson(this.from, states[step + 1]![0]!)
+    const { exact, all, isSampled } = choicesLeadingTo(other, actionLabelOf(event), after, storedChoicesOf(event))
+    const found = exact ?? (isSampled ? withSameChoices(other, event) : all.length === 1 ? all[0] : undefined)
     this.#actions.set(reaction, found)
     return found
   }
@@ -150,7 +154,7 @@ export function choicesOffered(run: Run, step: number, other: Run): string[] | u
   const named = enabled.flatMap((candidate) => {
     const first = describe(system, last, { event: candidate, alternative: 0 }, false)
     if (textOf(first) !== textOf(event)) return []
-    return Array.from({ length: system.alternativeCount(last, candidate) }, (_, alternative) => {
+    return listAlternatives(system, last, candidate).alternatives.map((alternative) => {
       if (!systemKind(system).labelsAlternatives)
         return `“${describeOutcome(system, last, { event: candidate, alternative })}”`
       const described = describe(system, last, { event: candidate, alternative })
@@ -158,6 +162,16 @@ export function choicesOffered(run: Run, step: number, other: Run): string[] | u
     })
   })
   return named.length === 0 ? undefined : named.filter((label) => label !== '')
+}
+
+/** An action that is too wide to list is followed by its choices. Without those, nothing shows that the step is impossible. */
+function withSameChoices(other: Run, event: ScheduledEvent): ChosenEvent {
+  const same = storedChoicesOf(event) && other.resolve(event)
+  if (same !== undefined) return same
+  throw new TooManyOutcomes(
+    `${other.system.cluster.protocol.name}: ${actionLabelOf(event)}`,
+    'the two machines offer different choices, and there are too many to compare their outcomes; use a configuration with fewer options',
+  )
 }
 
 const textOf = (value: unknown): string => canonicalText(toJson(value) as Json)

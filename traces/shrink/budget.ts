@@ -2,9 +2,8 @@
  * Bounds the work spent on one counterexample. A unit of work is one step of a candidate, or one state of a search. No
  * count depends on time or on a cache, so every worker cuts shrinking at the same candidate.
  */
-import { getOrInsert } from '../../kernel/base/index.js'
+import { getOrInsert, wideWorkOf } from '../../kernel/base/index.js'
 import type { Run, System } from '../../kernel/index.js'
-import { wideWorkOf } from '../../kernel/system/index.js'
 
 /**
  * The kinds of pass, the most productive first:
@@ -55,7 +54,8 @@ export class ShrinkBudget {
   spendOn(pass: ShrinkPass, { system, reactions, length }: Run): void {
     this.spend(pass, length)
     for (const id of reactions) {
-      const outcomes = id < 0 ? 0 : wideWorkOf(system.reactions.reaction(id).alternatives)
+      const outcomes =
+        id < 0 ? 0 : (system.native?.costOf(~id)?.work ?? wideWorkOf(system.reactions.reaction(id).alternatives))
       if (outcomes === 0) continue
       const paid = getOrInsert(this.#paid, system, () => new Set())
       if (!paid.has(id)) this.spend(pass, outcomes * WORK_PER_OUTCOME)

@@ -5,6 +5,7 @@
  *
  * It has a system of its own. Its count of work, which includes the calls of handlers, therefore depends on no earlier job.
  */
+import { stepsOfWideWork } from '../../../kernel/base/index.js'
 import { isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, type Run, type State, System, type SystemOptions } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
@@ -53,8 +54,6 @@ export interface RolloutOptions {
 
 /** A step is one unit of work, and a call of a handler whose result was not yet cached is this many more. */
 const CALL_WORK = 3
-/** A wide call counts one more unit for this many of its outcomes. */
-const OUTCOMES_PER_UNIT = 8
 /** The length of a short rollout. It goes on for at least half as many steps after it last reached something new. */
 const ROLLOUT_STEPS = 16
 /** The share of the work in rollouts that go on to the end. `finally` needs quiescence, and a history needs its last operations. */
@@ -101,7 +100,7 @@ export class ConfigurationSearch {
 
   get work(): number {
     const { handlerCalls, wideWork } = this.system.reactions
-    return this.#steps + CALL_WORK * handlerCalls + Math.floor(wideWork / OUTCOMES_PER_UNIT)
+    return this.#steps + CALL_WORK * handlerCalls + stepsOfWideWork(wideWork)
   }
 
   get steps(): number {
