@@ -2,7 +2,7 @@
  * Direct runs of a protocol. The kernel schedules them and applies their effects, so the state vector is always the normal form
  * of the direct state, even after a handler has diverged.
  */
-import { getOrInsert } from '../../../kernel/base/index.js'
+import { getOrInsert, wideWorkOf } from '../../../kernel/base/index.js'
 import { classifyProperty } from '../../../kernel/base/property-kinds/index.js'
 import { isQuiescent, kindOf, operandOf, Run, type System, viewOf } from '../../../kernel/index.js'
 import {
@@ -22,7 +22,6 @@ import {
   stepEventOf,
   stimulusKind,
   stimulusOperand,
-  wideWorkOf,
 } from '../../../kernel/system/index.js'
 import { isSame } from '../../../kernel/value/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
