@@ -46,18 +46,12 @@ type ReportContext = CheckContext & FaultTrials & WithUnreached
  * stated. Without `advises`, as below a counterexample, where the next step is to fix it, other settings and commands are not.
  */
 export function targetExtent(outcome: TargetOutcome, context: ReportContext, style: Style, advises: boolean): Extent {
-  const isCovered = outcome.searched?.requested.isComplete && unprovedPasses(outcome).length === 0
-  const cutOff = isCovered ? 0 : (outcome.coverage?.ends.depth ?? 0)
   const settings = advises ? uncheckedSettings([outcome], context) : []
   const gaps = [
     ...settings.map(({ what }) => what),
     ...(advises ? unsearchedStates([outcome]) : []),
     ...livenessGaps(livenessCutsOf(outcome)),
-    ...(cutOff === 0
-      ? []
-      : [
-          `the ends of ${count(cutOff, 'run')} that reached the limit of ${count(outcome.depth ?? context.depth, 'step')} (--depth)`,
-        ]),
+    ...cutRuns([outcome], context),
   ]
   const neverRan = isVerbose()
     ? neverRanLine(outcome.target, [], context.unreached?.get(outcome.target), style)
@@ -73,6 +67,18 @@ export function targetExtent(outcome: TargetOutcome, context: ReportContext, sty
         ? nextSteps([outcome], settings, context, context.isByExpectation ? [outcome] : [])
         : [],
   }
+}
+
+/** The runs that ended at the depth, except in configurations whose passes rest on a complete search. */
+function cutRuns(outcomes: readonly TargetOutcome[], { depth }: CheckContext): string[] {
+  const isCovered = (each: TargetOutcome): boolean =>
+    each.searched?.requested.isComplete === true && unprovedPasses(each).length === 0
+  const cut = outcomes.filter((each) => !isCovered(each) && each.coverage?.ends.depth)
+  if (cut.length === 0) return []
+  const runs = cut.reduce((sum, each) => sum + each.coverage!.ends.depth, 0)
+  const [limit, ...others] = new Set(cut.map((each) => each.depth ?? depth))
+  const limitText = others.length === 0 ? `the limit of ${count(limit!, 'step')}` : 'their limit of steps'
+  return [`the ends of ${count(runs, 'run')} that reached ${limitText} (--depth)`]
 }
 
 /** The statistics of `--verbose`, or else those of a guided search that is worth a mention. */
@@ -108,6 +114,7 @@ export function filesExtent(
       ...settingsOf(own).map(({ what }) => what),
       ...(advises ? unsearchedStates(own) : []),
       ...limitedLiveness(own),
+      ...cutRuns(own, context),
     ].join('; '),
   ]
   return {

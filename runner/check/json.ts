@@ -96,7 +96,9 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
       // A target may have made more runs than were planned, because its share grows when other configurations are
       // proved.
       runs: Math.max(
-        outcome.hasEndedQuickly || outcome.isCutByOtherConfig ? 0 : plannedRuns(target, context),
+        outcome.hasEndedQuickly || outcome.isCutByOtherConfig || outcome.depth !== undefined
+          ? 0
+          : plannedRuns(target, context),
         outcome.runs,
       ),
       ...(outcome.stepsMax === undefined ? {} : { steps: outcome.stepsMax }),

@@ -10,9 +10,10 @@ import type { CheckFileOutput } from '../loading/project-result.js'
 import { allTargets, resolveTargetGroups, type Target, type TargetGroup } from '../loading/targets.js'
 import { UsageError } from '../platform/errors.js'
 import { expectWritableFolder } from '../platform/files.js'
+import { type GroupPlans, groupPlans, largestPlan } from './group-plans.js'
 import type { CheckFlags, ShardFindings } from './options.js'
 import { planDigest } from './plan-digest.js'
-import { type GroupPlans, groupPlans, largestPlan, type SamplingPlan } from './sampling-plan.js'
+import type { SamplingPlan } from './sampling-plan.js'
 
 /** A group without limits of its own has those of `CheckPlan.sampling`. */
 export interface PlannedGroup extends TargetGroup, Partial<GroupPlans> {}

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
+import { largestPlan } from './group-plans.js'
 import { turnsOf } from './guided/plan.js'
 import { GuidedProgress } from './guided/progress.js'
 import { type Round, RoundSchedule } from './rounds.js'
 import { withRunsByWork } from './run-work.js'
-import { largestPlan } from './sampling-plan.js'
 
 const planOf = (flags = {}) => largestPlan({ seed: 1, workers: 1, database: false, ...flags }, [], false)
 const limitsOf = ({ runs, searchStates, guided }: Round) => [runs, searchStates, guided!.steps]

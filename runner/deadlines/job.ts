@@ -65,11 +65,8 @@ interface DeclaredWork {
   readonly verdicts: readonly PropertyVerdict[]
   /** The search with the declared horizon. `deadlines` is present if it is complete. */
   readonly search: { readonly states: number; readonly deadlines?: readonly number[] | undefined }
-  /**
-   * Its own limits, which no later search exceeds. `share` scales the work, except for the states that may be needed to extend a proof.
-   * Default: 1.
-   */
-  readonly limits: { readonly states: number; readonly runs: number; readonly share?: number | undefined }
+  /** Its own limits, which no later search exceeds. */
+  readonly limits: { readonly states: number; readonly runs: number }
   readonly seed: number
 }
 
@@ -90,16 +87,15 @@ export async function runPastDeadlines(
   if (properties.length === 0 || deadlines?.length === 0 || stop.reason() !== undefined) return undefined
   // It is the shipped protocol under another name.
   if (isUntouchedCopy(target.suite, target.reference.file)) return undefined
-  const { share = 1 } = limits
   reportPhase({ name: 'search past deadlines' })
   const wanted = Math.max(
-    Math.ceil(Math.min(STATES.min * workloadsOf(target), limits.states) * share),
+    STATES.min * workloadsOf(target),
     deadlines === undefined ? 0 : STATES.perProvedState * states,
   )
   const request = {
     deadlines,
     states: Math.min(wanted, STATES.max, limits.states),
-    steps: Math.ceil(Math.min(STEPS.max, STEPS.perRun * limits.runs) * share),
+    steps: Math.min(STEPS.max, STEPS.perRun * limits.runs),
     seed,
     searchesPast: properties.flatMap((each) => (each.lemma || expected(target, each) !== 'holds' ? each.name : [])),
   }

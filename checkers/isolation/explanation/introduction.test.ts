@@ -27,7 +27,8 @@ test('introduces each transaction with its client, steps and positions', () => {
   const evidence = evidenceOf(checker.check(writeSkew))
   const naming = { process: (process: number) => `session${process + 1}`, position: (at: number) => `@${at}` }
   const lines = checker.explain!(evidence, naming)
-  expect(lines.slice(0, 2)).toEqual([
+  expect(lines.slice(0, 3)).toEqual([
+    'The anomaly is write skew.',
     'T1 is session1\'s transaction r "x" → [], append "y" 1 (@0 to @2).',
     'T2 is session2\'s transaction r "y" → [], append "x" 2, … (@1 to @3).',
   ])

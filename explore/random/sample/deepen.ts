@@ -1,10 +1,11 @@
 /**
- * Chooses the depth of the random runs for a long workload. A `finally` property is judged only in quiescent states. If the runs end
- * at the depth before they reach one, more runs of that depth cannot help, but longer ones may.
+ * Chooses the depth of the random runs for a long workload. A `finally` property is judged only in quiescent states. A run that ends at
+ * the depth before it reaches one is *too short*. More runs of that depth cannot make up for that, but longer ones may.
+ *
+ * It is not enough that some runs are judged. Those that a fault ended early say nothing about the end of the workload.
  */
 import { isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, ModelError, type Run } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
 import type { Sampler } from './sampler.js'
 
 export interface DeepeningRequest {
@@ -12,52 +13,54 @@ export interface DeepeningRequest {
   readonly depth: number
   /** The greatest depth to try. */
   readonly depthMax: number
+  /** The share of the first runs that must be too short for the depth to be raised. */
+  readonly shortShare: number
 }
 
 export interface Deepening {
   /** The depth that was requested, unless longer runs are needed and help. */
   readonly depth: number
-  /** Whether longer runs were needed, and none was long enough even at the greatest depth. */
+  /** Whether all first runs were too short, and so were those at the greatest depth. */
   readonly isEndless: boolean
 }
 
-/** The runs that must all be too short before the depth is raised, and the runs that try each doubled depth. */
 const FIRST_RUNS = 20
-const TRIAL_RUNS = 2
+/** Each doubled depth is tried until this many runs have been too short for it as well. */
+const FAILED_TRIALS_MAX = 2
 
-/** The result depends only on the model and the request. In most models, the first run ends by itself, and is the only work. */
-export function deepen(
-  sampler: Sampler,
-  { seed, depth, depthMax }: DeepeningRequest,
-  shouldStop: () => boolean,
-): Deepening {
+/** The result depends only on the model and the request. */
+export function deepen(sampler: Sampler, request: DeepeningRequest, shouldStop: () => boolean): Deepening {
+  const { seed, depth, depthMax, shortShare } = request
   const unchanged = { depth, isEndless: false }
-  const { judge } = sampler
-  const isJudgedIn = (run: Run, property: AnyProperty): boolean =>
-    run.states.findLastIndex((state) => judge.isQuiescent(state, property)) >= 0
-  let unjudged: AnyProperty[] = sampler.properties.filter(isQuiescenceProperty)
-  // The runs of the check meet the same error, and report it.
-  const firstError = catchModelError(() =>
-    sampler.forEachRun({ seed, start: 0, count: FIRST_RUNS, depth }, (run) => {
-      unjudged = run.length < depth || shouldStop() ? [] : unjudged.filter((each) => !isJudgedIn(run, each))
-      return unjudged.length > 0
-    }),
-  )
-  if (firstError instanceof ModelError || unjudged.length === 0) return unchanged
+  const properties = sampler.properties.filter(isQuiescenceProperty)
+  const isTooShort = ({ length, states }: Run, limit: number): boolean =>
+    length >= limit &&
+    properties.some((each) => states.findLastIndex((state) => sampler.judge.isQuiescent(state, each)) < 0)
+  /** Returns whether the model failed. */
+  const makeRuns = (limit: number, goesOn: (run: Run) => boolean): boolean =>
+    catchModelError(() =>
+      sampler.forEachRun({ seed, start: 0, count: FIRST_RUNS, depth: limit }, (run) => goesOn(run) && !shouldStop()),
+    ) instanceof ModelError
 
-  let deepest: number | undefined
+  let judged = 0
+  const isLongEnough = (): boolean => judged > (1 - shortShare) * FIRST_RUNS
+  const hasFailed = makeRuns(depth, (run) => {
+    if (!isTooShort(run, depth)) judged++
+    return !isLongEnough()
+  })
+  // The runs of the check meet the same error, and report it.
+  if (hasFailed || isLongEnough()) return unchanged
+
   for (let trial = 2 * depth; trial <= depthMax; trial *= 2) {
-    let longEnough = 0
-    const error = catchModelError(() =>
-      sampler.forEachRun({ seed, start: 0, count: TRIAL_RUNS, depth: trial }, (run) => {
-        if (run.length < trial || unjudged.every((each) => isJudgedIn(run, each))) longEnough++
-        return !shouldStop()
-      }),
-    )
+    let [failed, helps] = [0, false]
+    const hasTrialFailed = makeRuns(trial, (run) => {
+      if (isTooShort(run, trial)) failed++
+      else helps = run.length >= depth
+      return !helps && failed < FAILED_TRIALS_MAX
+    })
     if (shouldStop()) return unchanged
     // An error that only a longer run meets is a bug, which the check must report too.
-    if (error instanceof ModelError || longEnough === TRIAL_RUNS) return { depth: trial, isEndless: false }
-    if (longEnough > 0) deepest = trial
+    if (helps || hasTrialFailed) return { depth: trial, isEndless: false }
   }
-  return { depth: deepest ?? depth, isEndless: deepest === undefined }
+  return { depth, isEndless: judged === 0 }
 }

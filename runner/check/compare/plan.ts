@@ -16,8 +16,8 @@ import { chosenConfig, suitesOf } from '../../loading/targets.js'
 import { withCatalogueName } from '../../loading/usual-names.js'
 import { UsageError, unknownName } from '../../platform/errors.js'
 import { expectWritableFolder } from '../../platform/files.js'
+import { runsPlan } from '../group-plans.js'
 import type { CheckFlags } from '../options.js'
-import { runsPlan } from '../sampling-plan.js'
 import { errorBudgetOf } from '../wording/index.js'
 
 interface ComparedSide {

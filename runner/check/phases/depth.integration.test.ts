@@ -8,13 +8,15 @@ import { withDefaults } from '../../options/library-call.js'
 import { withEnvironment } from '../../platform/environment.js'
 import { CHECK_OPTIONS, type CheckFlags } from '../options.js'
 import { runCheck } from '../run.js'
+import { withDepth } from '../run-length.js'
+import type { SamplingPlan } from '../sampling-plan.js'
 import { guidedCommand } from '../wording/commands.js'
 
 const { role, next, send, protocol } = vocabulary<{ role: 'ping' | 'pong'; message: { type: 'ball'; count: number } }>()
 const Player = Record({ count: 0 })
 
 /** Two nodes pass a ball until it has been hit `hits` times, so every run has exactly that many steps. */
-function rally(hits: number, throwsAt = -1) {
+function rally(hits: number, throwsAt = -1, loss = 0) {
   const player = (other: 'ping' | 'pong', serves: boolean) =>
     role({
       init: () => (serves ? next(Player(), send(other, { type: 'ball', count: 1 })) : Player()),
@@ -34,6 +36,7 @@ function rally(hits: number, throwsAt = -1) {
     roles,
     cluster: () => ({ ping: 1, pong: 1 }),
     configs: { default: {} },
+    faults: () => ({ loss }),
     workload: () => [],
   })
 }
@@ -62,6 +65,20 @@ test('a workload that is too long for the default depth gets the first doubled d
 test('a violation at the end of such a workload is found and shrunk', async () => {
   const { verdict, counterexamples } = await check(rally(250), endsAt(0))
   expect([verdict, counterexamples.get('ends')!.steps.length]).toEqual(['invalid', 250])
+})
+
+test('so is one that the runs which a fault ended early do not show', async () => {
+  const staysBelow = finallyHolds<View>('ends', ({ nodes }) => nodes.ping[0]!.count < 300)
+  const shallow = await check(rally(300, -1, 1), staysBelow, { depth: 200 })
+  expect([shallow.verdict, shallow.coverage!.ends.depth < shallow.runs]).toEqual(['valid', true])
+  expect(await check(rally(300, -1, 1), staysBelow)).toMatchObject({ verdict: 'invalid', depth: 400 })
+})
+
+test('longer runs are fewer, unless their number was given', async () => {
+  expect((await check(rally(3_000), endsAt(3_000), { quick: false, runs: 30 })).runs).toBe(30)
+  const plan = { runs: 10_000, depth: 200, endsEarly: true } as SamplingPlan
+  expect([withDepth(plan, 400).runs, withDepth(plan, 6_400).runs]).toEqual([5_000, 500])
+  expect(withDepth({ ...plan, isPartOfRuns: true }, 400)).toMatchObject({ runs: 10_000, depth: 400 })
 })
 
 test('an error that only a longer run meets is reported', async () => {

@@ -13,6 +13,7 @@ import { isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.
 import type { WireTarget } from '../../loading/wire-target.js'
 import { awaitJob } from '../../workers/deadline.js'
 import type { CheckPhase } from '../check-state.js'
+import { withDepth } from '../run-length.js'
 
 declare module '../../workers/messages.js' {
   interface CommandJobs {
@@ -23,19 +24,22 @@ declare module '../../workers/messages.js' {
   }
 }
 
-/** By how much the depth may grow. Real code gets less, because an endless program would waste all the trials. */
-const GROWTH_MAX = { model: 32, realCode: 4 }
+/**
+ * By how much the depth may grow, and the share of the first runs that must be too short for it. With real code, even the trials are
+ * costly, so they end at the first run that is long enough.
+ */
+const LIMITS = { model: { growthMax: 32, shortShare: 1 / 4 }, realCode: { growthMax: 4, shortShare: 1 } }
 
 export const deepenRuns: CheckPhase = {
   async run(state) {
     const { target, plan, evidence, inputs } = state
     if (!plan.mayDeepen || plan.depth !== DEPTH_DEFAULT || !target.properties.some(isQuiescenceProperty)) return
-    const depthMax = plan.depth * GROWTH_MAX[target.protocol.definition.runtime === undefined ? 'model' : 'realCode']
+    const { growthMax, shortShare } = LIMITS[target.protocol.definition.runtime === undefined ? 'model' : 'realCode']
     state.announce('choosing the depth')
     const job = inputs.pool.run({
       type: 'deepen',
       target: state.wire,
-      request: { seed: plan.seed, depth: plan.depth, depthMax },
+      request: { seed: plan.seed, depth: plan.depth, depthMax: plan.depth * growthMax, shortShare },
     })
     // The runs meet the same error, and can tell which of them it belongs to.
     const result = await awaitJob(
@@ -48,7 +52,7 @@ export const deepenRuns: CheckPhase = {
     if (isEndless) evidence.isEndless = true
     if (depth === plan.depth) return
     evidence.depth = depth
-    state.plan = { ...plan, depth }
+    state.plan = withDepth(plan, depth)
     state.round = { ...state.round, depth }
   },
 }

@@ -42,7 +42,13 @@ export function partsOfShard(planned: readonly PlannedTarget[], { index, count }
     if (range.runs === 0) return []
     // Long runs lower the total, which only the merge knows. So a shard that has a part of the runs makes all of that part.
     const runsMin = range.runs === plan.runs ? plan.runsMin : plan.runsMin && range.runs
-    return [{ target, isLead, plan: { ...(isLead ? plan : withoutSearches(plan)), ...range, runsMin } }]
+    return [
+      {
+        target,
+        isLead,
+        plan: { ...(isLead ? plan : withoutSearches(plan)), ...range, runsMin, isPartOfRuns: range.runs < plan.runs },
+      },
+    ]
   })
 }
 
