@@ -132,7 +132,7 @@ function codeOf({ suite, protocol, reference }: Target, trace: Trace): Promise<T
 }
 
 function reproduceCommand(
-  { target }: TargetOutcome,
+  { target, depth }: TargetOutcome,
   { name, run, guided }: CheckedProperty,
   settings: SuiteSettings,
 ): Promise<string> {
@@ -142,7 +142,7 @@ function reproduceCommand(
   const flags = {
     config: configName(target),
     // The result of a search depends on its budget and on the other properties.
-    ...(run === undefined ? { seed, runs, strategy } : { ...selected, seed, path: run }),
+    ...(run === undefined ? { seed, runs, strategy } : { ...selected, seed, path: run, depth }),
     ...(guided && { ...selected, seed: guided.seed, runs: 1, guided: guided.steps }),
     ...Object.fromEntries(Object.entries(others).filter(([name]) => name in SAMPLING_OPTIONS)),
   }

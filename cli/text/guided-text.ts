@@ -15,7 +15,7 @@ export function guidedLines(outcome: TargetOutcome, context: CheckContext): stri
   // Prefer a violation that decides the check.
   const first =
     violated.find(({ expected }) => expected === (target.caughtBy === null ? 'holds' : 'refuted')) ?? violated[0]
-  const again = first?.guided && `find it again: ${guidedCommand(outcome, first.name, first.guided, context)}`
+  const again = first?.guided && `find it again: ${guidedCommand(target, first.name, first.guided, context)}`
   return [summaryText(guided), ...growthTable(guided), ...(again === undefined ? [] : [again])]
 }
 

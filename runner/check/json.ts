@@ -119,7 +119,7 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
       return {
         ...property,
         ...(guided && {
-          guided: { ...guided, ...commandJson(guidedCommand(outcome, property.name, guided, context)) },
+          guided: { ...guided, ...commandJson(guidedCommand(target, property.name, guided, context)) },
         }),
         ...(because === undefined ? {} : { because }),
         ...(found === undefined ? {} : { counterexample: found }),

@@ -20,7 +20,7 @@ export interface TargetEvidence {
   readonly budgets: Budgets | undefined
   /** What the direct runs found. Its doubts withdraw passes when the check closes. Undefined for shipped code. */
   readonly direct?: DirectReport | undefined
-  /** The depth of its runs and guided searches, if the workload was too long for the default. */
+  /** The depth of its random runs, if the workload was too long for the default. */
   readonly depth?: number
   /** Whether no run reached a state in which a `finally` can be judged, even at the greatest depth. A quick check then gives up. */
   readonly isEndless?: boolean

@@ -4,8 +4,8 @@
  *
  * It is not enough that some runs are judged. Those that a fault ended early say nothing about the end of the workload.
  */
-import { isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, ModelError, type Run } from '../../../kernel/index.js'
+import type { AnyProperty } from '../../../properties/index.js'
 import type { Sampler } from './sampler.js'
 
 export interface DeepeningRequest {
@@ -28,11 +28,15 @@ const FIRST_RUNS = 20
 /** Each doubled depth is tried until this many runs have been too short for it as well. */
 const FAILED_TRIALS_MAX = 2
 
-/** The result depends only on the model and the request. */
-export function deepen(sampler: Sampler, request: DeepeningRequest, shouldStop: () => boolean): Deepening {
+/** `properties` are `finally` properties. The result depends only on them, the model and the request. */
+export function deepen(
+  sampler: Sampler,
+  properties: readonly AnyProperty[],
+  request: DeepeningRequest,
+  shouldStop: () => boolean,
+): Deepening {
   const { seed, depth, depthMax, shortShare } = request
   const unchanged = { depth, isEndless: false }
-  const properties = sampler.properties.filter(isQuiescenceProperty)
   const isTooShort = ({ length, states }: Run, limit: number): boolean =>
     length >= limit &&
     properties.some((each) => states.findLastIndex((state) => sampler.judge.isQuiescent(state, each)) < 0)

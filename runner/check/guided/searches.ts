@@ -52,6 +52,14 @@ export class GuidedSearches {
     }
   }
 
+  /**
+   * A depth that was raised for a long workload does not apply here. A few very long rollouts would use up all the steps, and the
+   * search would then miss the early bugs that it finds at the usual depth.
+   */
+  get #depth(): number {
+    return this.state.inputs.plan.depth
+  }
+
   async #takeTurns(): Promise<void> {
     const { plan, round, ledger } = this.state
     const mayGrow = !round.isLast && (this.plan.isShared === true || round.guided!.steps < plan.guided!.steps)
@@ -62,14 +70,14 @@ export class GuidedSearches {
       const open = this.goals.open.filter((name) => !ledger.hasWitness(name))
       // The worker keeps a search in memory only if a later turn, in this round or another, may resume it.
       const hasNextTurn = mayGrow || turns.some((later) => later.strategy === strategy && later.steps > steps)
-      const request = { ...this.goals, open, strategy, steps, seed: plan.seed, depth: plan.depth }
+      const request = { ...this.goals, open, strategy, steps, seed: plan.seed, depth: this.#depth }
       const result = await this.#search(request, undefined, hasNextTurn)
       if (result !== undefined) this.progress.endTurn(turn, result.coverage)
     }
   }
 
   async #searchUntil(deadline: number): Promise<void> {
-    const { seed, depth } = this.state.plan
+    const [{ seed }, depth] = [this.state.plan, this.#depth]
     while (Date.now() < deadline && this.#isOpen())
       await this.#search({ ...this.goals, depth, ...nthSearchPlan(this.#searches, seed, this.plan) }, deadline, false)
   }

@@ -10,7 +10,6 @@ import { CHECK_OPTIONS, type CheckFlags } from '../options.js'
 import { runCheck } from '../run.js'
 import { withDepth } from '../run-length.js'
 import type { SamplingPlan } from '../sampling-plan.js'
-import { guidedCommand } from '../wording/commands.js'
 
 const { role, next, send, protocol } = vocabulary<{ role: 'ping' | 'pong'; message: { type: 'ball'; count: number } }>()
 const Player = Record({ count: 0 })
@@ -47,19 +46,17 @@ const endsAt = (count: number) => finallyHolds<View>('ends', ({ nodes }) => node
 
 /** Without a search, only the runs can judge the property. */
 async function check(model: unknown, property: unknown, flags: Partial<CheckFlags> = {}) {
-  const inMemory = { suite: suite(model as never, [property] as never) as never, file: null }
+  const inMemory = { suite: suite(model as never, [property].flat() as never) as never, file: null }
   const given = withDefaults(CHECK_OPTIONS, { database: false, quick: true, states: 0, guided: 0, ...flags })
-  const { outcomes, context } = await withEnvironment({ inProcess: true, inMemory }, () =>
+  const { outcomes } = await withEnvironment({ inProcess: true, inMemory }, () =>
     createModelPool(1).use((pool) => runCheck(['rally'], given, pool)),
   )
-  return { ...outcomes[0]!, context }
+  return outcomes[0]!
 }
 
 test('a workload that is too long for the default depth gets the first doubled depth that suffices', async () => {
   const outcome = await check(rally(500), endsAt(500))
   expect([outcome.verdict, outcome.depth, outcome.runs]).toEqual(['valid', 800, 100])
-  const command = guidedCommand(outcome, 'ends', { strategy: 'phases', seed: 1, steps: 1 }, outcome.context)
-  expect(command).toContain('--depth 800')
 })
 
 test('a violation at the end of such a workload is found and shrunk', async () => {
@@ -79,6 +76,18 @@ test('longer runs are fewer, unless their number was given', async () => {
   const plan = { runs: 10_000, depth: 200, endsEarly: true } as SamplingPlan
   expect([withDepth(plan, 400).runs, withDepth(plan, 6_400).runs]).toEqual([5_000, 500])
   expect(withDepth({ ...plan, isPartOfRuns: true }, 400)).toMatchObject({ runs: 10_000, depth: 400 })
+})
+
+test('selecting another property does not change the depth', async () => {
+  const staysBelow = always<View>('stays below', ({ nodes }) => nodes.ping[0]!.count < 300)
+  const outcome = await check(rally(300), [endsAt(300), staysBelow], { property: 'stays below' })
+  expect([outcome.verdict, outcome.depth]).toEqual(['invalid', 400])
+})
+
+test('guided search keeps the default depth, and so makes many rollouts', async () => {
+  const { depth, guided } = await check(rally(3_000), endsAt(3_000), { runs: 5, guided: 2_000 })
+  expect(depth).toBe(3_200)
+  expect(guided!.rollouts).toBeGreaterThan(9)
 })
 
 test('an error that only a longer run meets is reported', async () => {

@@ -1,7 +1,7 @@
 /**
  * Raises the default depth for a workload that is too long for it (see `explore/random/sample/deepen.ts`).
  *
- * It reads which `finally` properties the target has. It adds nothing to the ledger. It sets `evidence.depth`, which replaces the
+ * It reads which `finally` properties the configuration has. It adds nothing to the ledger. It sets `evidence.depth`, which replaces the
  * depth in the plan of every round, or else `evidence.isEndless` if no depth helps.
  *
  * It precedes all random runs. A run depends on the depth as well as on its seed and index, so all phases must use the same depth
@@ -10,6 +10,7 @@
 import { DEPTH_DEFAULT } from '../../../explore/index.js'
 import type { Deepening, DeepeningRequest } from '../../../explore/random/sample/index.js'
 import { isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
+import { propertiesFor } from '../../../properties/index.js'
 import type { WireTarget } from '../../loading/wire-target.js'
 import { awaitJob } from '../../workers/deadline.js'
 import type { CheckPhase } from '../check-state.js'
@@ -17,7 +18,12 @@ import { withDepth } from '../run-length.js'
 
 declare module '../../workers/messages.js' {
   interface CommandJobs {
-    deepen: { readonly type: 'deepen'; readonly target: WireTarget; readonly request: DeepeningRequest }
+    deepen: {
+      readonly type: 'deepen'
+      readonly target: WireTarget
+      readonly properties: readonly string[]
+      readonly request: DeepeningRequest
+    }
   }
   interface Answers {
     deepen: Deepening
@@ -33,12 +39,17 @@ const LIMITS = { model: { growthMax: 32, shortShare: 1 / 4 }, realCode: { growth
 export const deepenRuns: CheckPhase = {
   async run(state) {
     const { target, plan, evidence, inputs } = state
-    if (!plan.mayDeepen || plan.depth !== DEPTH_DEFAULT || !target.properties.some(isQuiescenceProperty)) return
+    // The properties that `--property` left out count too, so that selecting one never changes the runs.
+    const properties = propertiesFor(target.suite, target.config)
+      .filter(isQuiescenceProperty)
+      .map(({ name }) => name)
+    if (!plan.mayDeepen || plan.depth !== DEPTH_DEFAULT || properties.length === 0) return
     const { growthMax, shortShare } = LIMITS[target.protocol.definition.runtime === undefined ? 'model' : 'realCode']
     state.announce('choosing the depth')
     const job = inputs.pool.run({
       type: 'deepen',
       target: state.wire,
+      properties,
       request: { seed: plan.seed, depth: plan.depth, depthMax: plan.depth * growthMax, shortShare },
     })
     // The runs meet the same error, and can tell which of them it belongs to.

@@ -10,7 +10,6 @@ import { relativeTo } from '../../platform/file-names.js'
 import { faultlineCommand, shellCommand } from '../../platform/shell-command.js'
 import type { GuidedOrigin } from '../guided/result.js'
 import type { CheckContext } from '../report-context.js'
-import type { TargetOutcome } from '../target-outcome.js'
 
 interface Setting {
   readonly config?: string | object
@@ -50,12 +49,11 @@ function targetArgument({ name, reference: { file, suite, variant } }: Target): 
 
 /** Repeats the guided search that decided a property. It does not depend on the random runs, so one run is enough. */
 export function guidedCommand(
-  { target, depth: deepened }: Pick<TargetOutcome, 'target' | 'depth'>,
+  target: Target,
   property: string,
   { strategy, seed, steps }: GuidedOrigin,
-  { faults, depth: planned }: CheckContext,
+  { faults, depth }: CheckContext,
 ): string {
-  const depth = deepened ?? planned
   const flags = ['--property', property, '--seed', seed, '--runs', 1, '--strategy', strategy, '--guided', steps]
   if (depth !== DEPTH_DEFAULT) flags.push('--depth', depth)
   const command = commandForTarget('check', target, { config: target.config, faults: applicableFaults(target, faults) })
