@@ -165,9 +165,9 @@ function effortText(outcome: TargetOutcome, context: CheckContext): string {
   const liveness = properties.filter(isLiveness).map(({ name }) => ledger.about(name))
   const states = search?.isComplete
     ? `${search.states === 1 ? 'the only reachable state' : `all ${count(search.states, 'reachable state')}`}${constraintQualifier(target)}${except}`
-    : search
-      ? `all states within ${count(search.steps, 'step')}`
-      : liveness.some((facts) => facts.searched?.end === 'complete') && 'all reachable states, for liveness'
+    : search && `all states within ${count(search.steps, 'step')}`
+  // Liveness has a search of its own, which may be complete although the other one is not.
+  const isLivenessComplete = !search?.isComplete && liveness.some((facts) => facts.searched?.end === 'complete')
   const continued = runs > 0 ? 0 : Math.max(0, ...liveness.map(({ sampled }) => sampled?.runs ?? 0))
   const seeded = [
     ...(runs === 0 ? [] : [count(runs, 'run')]),
@@ -177,7 +177,8 @@ function effortText(outcome: TargetOutcome, context: CheckContext): string {
   ]
   return [
     ...seeded.map((text, i) => (i === 0 ? `${text} (${settingsText(context, [outcome])})` : text)),
-    ...(states ? [states] : []),
+    ...(states && !(isLivenessComplete && search?.steps === 0) ? [states] : []),
+    ...(isLivenessComplete ? ['all reachable states, for liveness'] : []),
     ...laterStatesText(outcome.laterSearches),
   ].join(', ')
 }

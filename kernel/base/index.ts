@@ -27,6 +27,7 @@ export {
   NARROW_OUTCOMES_MAX,
   stepsOfWideWork,
   TooManyOutcomes,
+  TooWideForAnySearch,
   wideWorkOf,
   wideWorkSpent,
   workOfDraw,

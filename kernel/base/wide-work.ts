@@ -25,5 +25,8 @@ export const workOfDraw = (width: number): number => Math.max(OUTCOMES_PER_STEP,
  */
 export class TooManyOutcomes extends ModelError {}
 
+/** A larger budget would not help. */
+export class TooWideForAnySearch extends TooManyOutcomes {}
+
 export const wideWorkSpent = (model: string): TooManyOutcomes =>
   new TooManyOutcomes(model, 'its steps have more outcomes than the budget of this search')

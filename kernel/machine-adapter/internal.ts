@@ -24,6 +24,6 @@ export {
   scheduleOfSteps,
   unwrapActionError,
 } from './as-protocol.js'
-export { drawChange, hasOutcome } from './drawn-actions.js'
+export { drawChange, hasOutcome, sampleOutcomes } from './drawn-actions.js'
 export { type ActionMessage, MACHINE_NODE, START } from './running-machine.js'
 export { hasSelfLoop, type SelfLoops, selfLoopChoice, selfLoopsOf } from './self-loops.js'

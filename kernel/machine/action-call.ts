@@ -8,6 +8,12 @@ import type { OfferedPick } from './pickers.js'
 /** The label of the choice among the entries of a returned list, or among the values of `ANY`. Its options count from 1. */
 const OUTCOME_LABEL = '(outcome)'
 
+/**
+ * A loop that chooses whether to go on never ends if it always gets its first or its last option. Such a draw is abandoned after this many
+ * choices. Like any draw without an outcome, it says nothing about the other combinations.
+ */
+const DRAWN_CHOICES_MAX = 10_000
+
 export interface PreparedCall {
   /** Names the action in errors. */
   readonly place: string
@@ -63,14 +69,16 @@ export function allOutcomes(call: PreparedCall, combinationsMax: number): CallRe
 /** Returns at most one outcome if the action is drawn, and otherwise all. */
 export function pickedOutcome(call: PreparedCall, given: Picker): CallResult {
   const pick = recording(call, given)
-  let [isDrawn, width] = [false, 1]
+  let [isDrawn, width, choices] = [false, 1, 0]
   const oneOf = <T>(list: readonly T[]): T[] => {
     const index = pick(OUTCOME_LABEL, { first: 1, length: list.length })
     return index < 0 ? [] : [list[index]!]
   }
   const noting: Picker = (label, options) => {
     isDrawn = true
-    return pick(label, options)
+    if (options.length === 1 || ++choices <= DRAWN_CHOICES_MAX) return pick(label, options)
+    width = choices
+    return -1
   }
   const outcomes = withPicker(noting, () => {
     const result = call.step()

@@ -1,6 +1,7 @@
 /** Enumerates the combinations of an action's choices, as a depth-first walk that calls the action once for each. */
-import { TooManyOutcomes } from '../base/wide-work.js'
+import { TooManyOutcomes, TooWideForAnySearch } from '../base/wide-work.js'
 import type { Picker } from './choose.js'
+import { OUTCOMES_MAX } from './outcomes.js'
 import { uniformPicker } from './pickers.js'
 
 const withCommas = (count: number): string => count.toLocaleString('en-US')
@@ -44,9 +45,13 @@ export class Combinations {
 const ESTIMATE_AFTER = 256
 const ESTIMATE_PROBES = 64
 
+/** A loop that chooses whether to go on has few combinations for the work that they take, so the choices are limited as well. */
+const CHOICES_PER_CALL_MAX = 1_000
+const CHOICES_PER_COMBINATION = 32
+
 /**
  * Calls `call` with a picker for each combination, and returns their number. Throws `TooManyOutcomes` if there are more than
- * `max`, or appear to be. `probe` makes the same call, but keeps no result.
+ * `max`, or appear to be, or if they take too many choices. `probe` makes the same call, but keeps no result.
  */
 export function forEachCombination(
   location: string,
@@ -55,13 +60,30 @@ export function forEachCombination(
   probe: (pick: Picker) => void,
 ): number {
   const combinations = new Combinations()
-  const refuse = (count: string): TooManyOutcomes =>
-    new TooManyOutcomes(location, `its choices have ${count} combinations, and this search can try ${withCommas(max)}`)
-  for (call(combinations.pick); combinations.advance(); call(combinations.pick)) {
+  const refuse = (bound: 'at least' | 'about', count: number): TooManyOutcomes => {
+    const problem = `its choices have ${bound} ${withCommas(count)} combinations, and this search can try ${withCommas(max)}`
+    return new (count > OUTCOMES_MAX ? TooWideForAnySearch : TooManyOutcomes)(location, problem)
+  }
+  const choicesMax = CHOICES_PER_COMBINATION * max
+  let choices = 0
+  const counted = (use: (pick: Picker) => void, pick: Picker): void => {
+    let own = 0
+    // The picker ends the call by disabling it, because the action might catch an error.
+    use((label, options) => (options.length > 1 && ++own > CHOICES_PER_CALL_MAX ? -1 : pick(label, options)))
+    choices += own
+    if (own > CHOICES_PER_CALL_MAX)
+      throw new TooWideForAnySearch(location, `one call makes more than ${withCommas(CHOICES_PER_CALL_MAX)} choices`)
+    if (choices > choicesMax)
+      throw new (max < OUTCOMES_MAX ? TooManyOutcomes : TooWideForAnySearch)(
+        location,
+        `its combinations take more than the ${withCommas(choicesMax)} choices that this search can make`,
+      )
+  }
+  for (counted(call, combinations.pick); combinations.advance(); counted(call, combinations.pick)) {
     const { countMin, passed } = combinations
-    if (countMin > max) throw refuse(`at least ${withCommas(countMin)}`)
-    const estimate = passed === ESTIMATE_AFTER ? estimateCombinations(probe) : 0
-    if (estimate > max) throw refuse(`about ${withCommas(Number(estimate.toPrecision(2)))}`)
+    if (countMin > max) throw refuse('at least', countMin)
+    const estimate = passed === ESTIMATE_AFTER ? estimateCombinations((pick) => counted(probe, pick)) : 0
+    if (estimate > max) throw refuse('about', Number(estimate.toPrecision(2)))
   }
   return combinations.passed
 }

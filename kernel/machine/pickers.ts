@@ -86,6 +86,15 @@ export function valuePicker(choices: readonly StoredChoice[], isLenient: boolean
   }
 }
 
+/** Gives the stored labels that a call never `asked` for the names of the new labels that it did ask for, in order of appearance. */
+export function withRenamedLabels(choices: readonly StoredChoice[], asked: readonly string[]): readonly StoredChoice[] {
+  const [stored, current] = [new Set(choices.map(({ label }) => label)), new Set(asked)]
+  const added = [...current].filter((label) => !stored.has(label))
+  const removed = [...stored].filter((label) => !current.has(label))
+  if (added.length === 0 || removed.length === 0) return choices
+  return choices.map((each) => ({ ...each, label: added[removed.indexOf(each.label)] ?? each.label }))
+}
+
 function indexOfChoice({ option, repeat = 0 }: StoredChoice, options: Options): number {
   if (!isOptionList(options)) {
     const index = Number.isInteger(option) ? (option as number) - options.first : -1

@@ -34,6 +34,8 @@ export interface TargetEvidence {
   readonly unfinishedLiveness?: readonly string[]
   /** Set if the liveness search stopped at an action with too many outcomes. */
   readonly isTooWideForLiveness?: true
+  /** Set if `exhaust` would stop at that action too. */
+  readonly isTooWideForAnySearch?: true
   /** Why the runs ended early, if they did. No further round begins then. */
   readonly interrupted: string | undefined
   /** Whether a stop came before the searches had ended. The verdicts stand, but a pass without a proof is not presented as a pass. */

@@ -36,6 +36,8 @@ export interface SearchRequest {
   /** The folder to which states spill when memory is full. */
   readonly disk: string | undefined
   readonly limits: SearchLimits
+  /** See `ModelCheckerOptions`. */
+  readonly wideWorkMax?: number
   /** Continue after the first violation until every property is decided. */
   readonly untilDecided: boolean
   readonly order: SearchOrder | 'symbolic' | 'auto'
@@ -71,6 +73,10 @@ const MEMORY_SHARE = 0.7
 
 /** The default limit for following a script. That search keeps its states on the heap, so it is not unlimited. */
 const SCRIPT_STATES = 1_000_000
+
+/** The outcomes of wide calls that a search of `check` may compute for each state of its limit, and whatever that limit is. */
+const WIDE_WORK_PER_STATE = 16
+const WIDE_WORK_MIN = 2_000_000
 
 /** Flags that make a search differ from the declared one. */
 const OVERRIDING_FLAGS = ['property', 'depth', 'states', 'faults', 'all', 'reductions', 'checkReductions'] as const
@@ -202,7 +208,7 @@ function planTargetSearch(target: Target, flags: ExhaustFlags, shown?: string): 
 
 /** Plans a single-threaded, breadth-first search of at most `states` states that decides every property. */
 export function boundedSearchPlan(target: Target, faults: FaultBudgets, states: number): SearchPlan {
-  return planTargetSearch(target, {
+  const plan = planTargetSearch(target, {
     search: 'breadth-first',
     states,
     all: true,
@@ -210,6 +216,9 @@ export function boundedSearchPlan(target: Target, faults: FaultBudgets, states: 
     database: false,
     ...(faults && { faults }),
   })
+  // A limit on states alone would let each of them cost a million outcomes.
+  const wideWorkMax = Math.max(WIDE_WORK_MIN, WIDE_WORK_PER_STATE * states)
+  return { ...plan, request: { ...plan.request, wideWorkMax } }
 }
 
 function checkpointRequest({ checkpoint, resume = false }: ExhaustFlags): CheckpointRequest | undefined {

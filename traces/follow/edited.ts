@@ -1,5 +1,7 @@
 /** Follows a run on a model whose messages, timers or actions may have been added or renamed since. */
 import { describe, Run, type ScheduledEvent, type System } from '../../kernel/index.js'
+import { storedChoicesIn } from '../../kernel/machine-adapter/internal.js'
+import { isDrawnLabel } from '../../kernel/system/draws/index.js'
 import { isExtendedBy } from './contents.js'
 import { closestStep, enabledEventsWhere, hasSameParticipants, resolveLabel } from './counterpart.js'
 import type { FollowedRun } from './follow.js'
@@ -58,7 +60,7 @@ export function firstUnfollowed({ run, skipped }: FollowedRun, labels: readonly 
 function isSameStep({ system, states, choices }: Run, index: number, { scheduled, outcome }: LabelledEvent): boolean {
   const [state, choice] = [states[index]!, choices[index]!]
   const own = describe(system, state, choice)
-  if (outcome !== undefined) return isExtendedBy(scheduled, own)
+  if (outcome !== undefined) return isExtendedBy(withoutChoiceLabels(scheduled), withoutChoiceLabels(own))
   const isOnlyChoice = system.alternativeCount(state, choice.event) === 1
   const essenceOf = (event: ScheduledEvent): object => ({
     ...event,
@@ -69,3 +71,9 @@ function isSameStep({ system, states, choices }: Run, index: number, { scheduled
   })
   return isExtendedBy(essenceOf(scheduled), essenceOf(own))
 }
+
+/** The label of a machine's choice is only a name, so its steps are compared by the options that they took. */
+const withoutChoiceLabels = (event: ScheduledEvent): object =>
+  'choice' in event && isDrawnLabel(event.choice)
+    ? { ...event, choice: storedChoicesIn(event.choice).map(({ option, repeat = 0 }) => [option, repeat]) }
+    : event

@@ -1,6 +1,9 @@
 /** Shrinks the values that the actions of a machine chose, each towards its first option. */
+import { NARROW_OUTCOMES_MAX } from '../../kernel/base/index.js'
 import { catchModelError, describe, ModelError, operandOf, type Run } from '../../kernel/index.js'
+import { storedChoicesIn } from '../../kernel/machine-adapter/internal.js'
 import { isDrawnLabel } from '../../kernel/system/draws/index.js'
+import { continueWith, labelsOf } from '../follow/index.js'
 
 /** A failure often depends on the parity or the remainder of a value, so this many of the first options are tried one by one. */
 const FIRST_OPTIONS = 4
@@ -61,4 +64,37 @@ function withOption(run: Run, step: number, position: number, index: number): Ru
     else if (i === step) return undefined
   }
   return changed
+}
+
+/**
+ * Yields the run with two occurrences of a wide action replaced by one that chooses the sum of their numbers. If a failure depends
+ * on a total, no step can be removed by itself.
+ */
+export function* withAmountsMerged(run: Run): IterableIterator<Run> {
+  const { system, choices } = run
+  const isWide = (step: number): boolean =>
+    (system.native?.costOf(choices[step]!.alternative)?.combinations ?? 0) > NARROW_OUTCOMES_MAX
+  const choicesAt = (step: number) => storedChoicesIn(system.native!.labelOf(choices[step]!.alternative))
+  let labels: ReturnType<typeof labelsOf> | undefined
+  for (let later = run.length - 1; later > 0; later--) {
+    if (picksAt(run, later).length === 0) continue
+    const earlier = choices.findLastIndex(({ event }, step) => step < later && event === choices[later]!.event)
+    if (earlier < 0 || !isWide(earlier)) continue
+    const [kept, added] = [choicesAt(earlier), choicesAt(later)]
+    for (const [position, choice] of kept.entries()) {
+      const [amount, other] = [choice.option, added[position]?.option]
+      if (typeof amount !== 'number' || typeof other !== 'number') continue
+      const label = JSON.stringify(kept.with(position, { label: choice.label, option: amount + other }))
+      const [merged, { event }] = [run.prefix(earlier), choices[earlier]!]
+      const isTaken = catchModelError(() => {
+        const alternative = system.native!.withLabel(merged.last[0]!, operandOf(event), label)
+        if (alternative === undefined) return false
+        if (system.successor(merged.last, event, alternative)[0] === merged.last[0]) return false
+        merged.take({ event, alternative })
+        return true
+      })
+      labels ??= labelsOf(run)
+      if (isTaken === true) yield continueWith(merged, labels.toSpliced(later, 1).slice(earlier + 1), 'content')
+    }
+  }
 }

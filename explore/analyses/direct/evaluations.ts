@@ -1,5 +1,6 @@
 /** Pairs the memoised answer of a step property with its direct one. */
 
+import { TooManyOutcomes } from '../../../kernel/base/index.js'
 import type { State } from '../../../kernel/index.js'
 import { type GeneralStepJudge, RefinementJudge, type StepJudge } from '../../judging/steps/index.js'
 import { type AnswerPair, returnsTrue, type ValueForm } from './direct-model.js'
@@ -25,6 +26,12 @@ export function evaluateStep(judge: StepJudge, step: ViewedStep | undefined, aft
     if (judge instanceof RefinementJudge) return judge.abstractAnswer(judge.idOfView(from), judge.idOfView(to))
     return (judge as GeneralStepJudge).rule.holds(from, to, event(form) as never)
   }
-  const memoised = judge.answer(before.stored, after.stored, key) === true
-  return [{ memoised, direct: (form) => returnsTrue(() => call(form)) }]
+  try {
+    const memoised = judge.answer(before.stored, after.stored, key) === true
+    return [{ memoised, direct: (form) => returnsTrue(() => call(form)) }]
+  } catch (error) {
+    // The step has no answer to compare.
+    if (error instanceof TooManyOutcomes) return []
+    throw error
+  }
 }

@@ -40,6 +40,8 @@ export interface ModelInstance {
   readonly progress: Pick<ProgressChecker, 'finding'>
   /** Looks for states from which a `finally` cannot be judged, or a liveness goal cannot be reached. */
   checkProgress(search: EndedSearch): void
+  /** Called when the search has ended. Confirming and recording what it found repeats some calls, which its budget must not refuse. */
+  liftWideWorkLimit?(): void
   statistics(search: SearchState): ModelStatistics
   /** The deadlines of the steps that were taken. Call it only after the search has ended. */
   deadlines?(): readonly number[]

@@ -27,6 +27,8 @@ export interface SearchReport {
   readonly reason?: string
   /** @internal Set if it stopped at a step with too many outcomes, where more time would not help. */
   readonly isTooWide?: true
+  /** @internal Set if a larger budget would not help either. */
+  readonly isTooWideForAnySearch?: true
   /** The property for which the search continues after the first violation. */
   readonly until?: string
   readonly untilTitle?: string | undefined

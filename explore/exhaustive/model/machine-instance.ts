@@ -155,6 +155,10 @@ export class MachineInstance implements ModelInstance {
     return violating === undefined || violating instanceof ModelError
   }
 
+  liftWideWorkLimit(): void {
+    this.rows.system.results.wideWorkLeft = Infinity
+  }
+
   checkProgress({ frontiers, poll }: EndedSearch): void {
     for (const frontier of frontiers) {
       poll()

@@ -1,9 +1,10 @@
 /** Judges a refinement: maps each state to a state of the abstract machine, and each step to its actions. */
+import { TooManyOutcomes } from '../../../kernel/base/index.js'
 import { PairTable } from '../../../kernel/base/integers/index.js'
 import { runGuarded } from '../../../kernel/guards/index.js'
 import { ModelError, type State } from '../../../kernel/index.js'
 import { type MachineState, MachineSystem } from '../../../kernel/machine/index.js'
-import { initialStateTest, mappedState, OutsideDomain } from '../../../kernel/machine-adapter/internal.js'
+import { initialStateTest, mappedState, OutsideDomain, sampleOutcomes } from '../../../kernel/machine-adapter/internal.js'
 import { messageWithLine } from '../../../kernel/system/index.js'
 import type { AnyStepProperty, RefinementRule } from '../../../properties/internal.js'
 import { DecisionTree, StepReader, type Traced } from './step-function.js'
@@ -18,6 +19,9 @@ export interface AbstractStep {
   readonly actions: readonly number[]
 }
 
+/** An action that is too wide to list may allow a step by one of this many first combinations, as many random ones, or the last. */
+const SAMPLE_SIZE = 64
+
 export class RefinementJudge extends StepJudge {
   readonly untestedReason = 'the mapping never changes, so no step was compared with an action'
   readonly specification: MachineSystem
@@ -29,6 +33,8 @@ export class RefinementJudge extends StepJudge {
   /** By id: the first result of the mapping, for `via`. */
   readonly #values: object[] = []
   readonly #successors: Map<number, number[]>[] = []
+  /** By id: why the successors of the state are only a sample. */
+  readonly #tooWide = new Map<number, TooManyOutcomes>()
   readonly #pairs = new PairTable()
   readonly #steps: (readonly AbstractStep[])[] = []
   readonly #isInitial: (state: MachineState) => boolean
@@ -59,12 +65,14 @@ export class RefinementJudge extends StepJudge {
     return this.abstractAnswer(this.idOf(before), this.idOf(after))
   }
 
+  /** Throws `TooManyOutcomes` if the step may be allowed only by an outcome that could not be computed. */
   abstractAnswer(from: number, to: number): StepAnswer {
     if (from === to) return true
     this.testedSteps++
     for (const step of this.stepsBetween(from, to)) {
       const mapped = this.states[step.to]!
       if (typeof mapped === 'string') return mapped
+      if (step.actions.length === 0 && this.#tooWide.has(step.from)) throw this.#tooWide.get(step.from)
       if (step.actions.length === 0) return false
       for (const action of step.actions) this.happened.add(this.specification.actions[action]!.action)
     }
@@ -104,11 +112,21 @@ export class RefinementJudge extends StepJudge {
   successorsOf(id: number): ReadonlyMap<number, readonly number[]> {
     if (this.#successors[id] !== undefined) return this.#successors[id]
     const [state, found] = [this.states[id]!, new Map<number, number[]>()]
+    const add = (words: ArrayLike<number>, action: number): void => {
+      const next = this.#intern(Array.from(words))
+      const actions = found.get(next) ?? []
+      if (actions.at(-1) !== action) found.set(next, [...actions, action])
+    }
+    const { specification } = this
     if (typeof state !== 'string')
-      this.specification.successors(state, (words) => {
-        const next = this.#intern(Array.from(words))
-        found.set(next, [...(found.get(next) ?? []), this.specification.lastAction])
-      })
+      for (const action of specification.actions.keys())
+        try {
+          specification.successorsBy(action, state, (words) => add(words, action))
+        } catch (error) {
+          if (!(error instanceof TooManyOutcomes)) throw error
+          this.#tooWide.set(id, error)
+          for (const { next } of sampleOutcomes(specification, action, state, SAMPLE_SIZE)?.draws ?? []) add(next!, action)
+        }
     this.#successors[id] = found
     return found
   }

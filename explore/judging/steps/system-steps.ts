@@ -127,7 +127,16 @@ export class SystemSteps {
   }
 
   #ownAnswer(before: State, after: State, event: number): StepAnswer {
-    return this.judge.answer(this.#stateOf(before), this.#stateOf(after), this.#keyOf(before, event))
+    try {
+      return this.judge.answer(this.#stateOf(before), this.#stateOf(after), this.#keyOf(before, event))
+    } catch (error) {
+      if (!(error instanceof TooManyOutcomes)) throw error
+      // The run goes on for the other properties, and the reservation keeps this one from passing.
+      const { name } = this.judge.property
+      const undecided = 'a step could not be compared with an action that has too many outcomes; give the refined machine fewer options'
+      this.system.cluster.guards.reservations.set(name, { property: name, undecided })
+      return true
+    }
   }
 
   #violatingLoop(state: State): { readonly action: number; readonly answer: StepAnswer } | undefined {

@@ -62,6 +62,16 @@ export class ClusterSteps implements Steps {
       visitor.blocked(equivalence.label(state, eventOf(EVENT.tick, 0)))
   }
 
+  /** A machine enables only the actions that change it, and those that are too wide to tell. */
+  changingLabels(state: readonly number[]): number[] | undefined {
+    const { space, equivalence } = this
+    if (space.system.native === undefined || equivalence.view !== undefined) return undefined
+    const events: number[] = []
+    space.system.enabled(state, events, events)
+    const possible = events.filter((event) => space.mayHappen?.(event) !== false)
+    return [...new Set(possible.map((event) => equivalence.label(state, event)))]
+  }
+
   atHorizon(state: readonly number[]): HorizonLabels | undefined {
     const { system } = this.space
     const { clock, protocol } = system.cluster

@@ -77,6 +77,8 @@ export class LazyGraph {
   }
 
   #enabledLabels(state: State, vertex: number): number[] {
+    const known = this.steps.changingLabels?.(state)
+    if (known !== undefined) return known
     const enabled = new Set<number>()
     for (const { label, state: after } of this.successorsOf(state, (blocked) => enabled.add(blocked)))
       if (!isStuttering(vertex, this.vertexOf(after))) enabled.add(label)

@@ -19,6 +19,8 @@ export interface Steps {
   /** The equivalence on states; `null` for equality. */
   readonly equivalence: StateEquivalence | null
   of(state: readonly number[], visitor: StepVisitor): void
+  /** The labels that may change the state, if they are known without computing every successor. */
+  changingLabels?(state: readonly number[]): number[] | undefined
   /** Returns `undefined` before the clock's horizon, and if the effect of time cannot be told. */
   atHorizon?(state: readonly number[]): HorizonLabels | undefined
 }

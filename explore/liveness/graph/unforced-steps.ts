@@ -1,8 +1,10 @@
 /** Names the steps that would end a violating cycle if fairness forced them. */
+import { TooManyOutcomes } from '../../../kernel/base/index.js'
+import type { State } from '../../../kernel/index.js'
 import type { ExplanationSentence } from '../../../traces/explanation/index.js'
 import { STRENGTH } from './fairness.js'
 import type { LassoValidator } from './lasso-validator.js'
-import { type LassoPath, LazyGraph } from './lazy-graph.js'
+import { type LabelledSuccessor, type LassoPath, LazyGraph } from './lazy-graph.js'
 
 const NAMED_MAX = 3
 
@@ -12,7 +14,7 @@ export function unforcedStepSentences<View>(validator: LassoValidator<View>, pat
   const graph = new LazyGraph(steps)
   const recurrent = graph.recurrentSetOf(path)
   const waiting = path.states.slice(path.start).filter((state) => !isGoal(state))
-  const successors = waiting.flatMap((state) => graph.successorsOf(state))
+  const successors = waiting.flatMap((state) => knownSuccessors(graph, state))
   const possible = successors.filter(({ label }) => !steps.labels[label]!.isFault)
   const starvedIf = (strength: number, among: typeof possible): number[] =>
     recurrent.starvedLabels(() => strength).filter((label) => among.some((each) => each.label === label))
@@ -31,4 +33,14 @@ export function unforcedStepSentences<View>(validator: LassoValidator<View>, pat
   const consequence = isWeak ? 'weak fairness does not' : 'only strong fairness would'
   const sentence = `A step that reaches the goal is possible only now and then, so ${consequence} force it: ${namesOf(decisive)}.`
   return [{ parts: [sentence] }]
+}
+
+/** The sentences are only a hint, so they pass over a state with an action that is too wide to list. */
+function knownSuccessors(graph: LazyGraph, state: State): LabelledSuccessor[] {
+  try {
+    return graph.successorsOf(state)
+  } catch (error) {
+    if (error instanceof TooManyOutcomes) return []
+    throw error
+  }
 }

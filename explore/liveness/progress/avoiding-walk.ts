@@ -7,7 +7,8 @@
 
 import { getOrInsert } from '../../../kernel/base/index.js'
 import { isPersistence } from '../../../kernel/base/property-kinds/index.js'
-import type { ChosenEvent, Run } from '../../../kernel/index.js'
+import type { ChosenEvent, Run, State } from '../../../kernel/index.js'
+import { wideAlternatives } from '../../../kernel/system/draws/index.js'
 import { isTimeEvent } from '../../state-space/continuation.js'
 import type { LassoRun } from '../graph/concretise.js'
 import { isStuttering, STRENGTH } from '../graph/fairness.js'
@@ -50,6 +51,8 @@ export class AvoidingWalk {
   hasSeenGoal = false
   /** See `LivenessFinding`. */
   readonly forcedOutcomes = new Set<string>()
+  /** The states whose enabled steps were needed. */
+  readonly visited: State[] = []
   #run: Run
   readonly #stemLength: number
   readonly #graph: LazyGraph
@@ -89,6 +92,7 @@ export class AvoidingWalk {
       const vertex = this.#graph.vertexOf(last)
       const [events, faults]: [number[], number[]] = [[], []]
       system.enabled(last, events, faults)
+      this.visited.push(last)
       events.push(...faults)
       const lasso = this.#lassoAt(vertex, events)
       if (lasso !== undefined || last.length > sizeMax) return lasso
@@ -125,7 +129,8 @@ export class AvoidingWalk {
     // A run may satisfy an `eventuallyAlways` any number of times, and still violate it.
     const mayPassGoal = isPersistence(property)
     for (const { event, label } of this.#ranked(events, patience)) {
-      const count = system.alternativeCount(last, event)
+      const sample = wideAlternatives(system, last, event, this.random)
+      const count = sample?.length ?? system.alternativeCount(last, event)
       const first = Math.floor(count * (this.#isRandom ? this.random() : this.#drawFor(label).priority))
       let [avoiding, reaching, stutters]: [ChosenEvent | undefined, ChosenEvent | undefined, boolean] = [
         undefined,
@@ -133,7 +138,8 @@ export class AvoidingWalk {
         false,
       ]
       for (let i = 0; i < count && avoiding === undefined; i++) {
-        const choice = { event, alternative: (first + i) % count }
+        const index = (first + i) % count
+        const choice = { event, alternative: sample?.[index] ?? index }
         const after = system.successor(last, event, choice.alternative)
         const stays = isStuttering(vertex, this.#graph.vertexOf(after))
         // A hidden step is worth taking only in place of another outcome, or if it shifts a waiting message.

@@ -14,6 +14,7 @@ import {
   toJson,
 } from '../../../kernel/index.js'
 import { timeoutsSpentBy } from '../../../kernel/internal.js'
+import { wideAlternatives } from '../../../kernel/system/draws/index.js'
 import { instancesOf, type LivenessProperty } from '../../../properties/internal.js'
 import { Judge } from '../../judging/judge.js'
 import { isTimeEvent } from '../../state-space/continuation.js'
@@ -201,7 +202,9 @@ export class LassoFinder {
       }
       if (events.length === 0) return undefined
       const event = events[below(events.length)]!
-      run.take({ event, alternative: below(system.alternativeCount(run.last, event)) })
+      const sample = wideAlternatives(system, run.last, event, random)
+      const index = below(sample?.length ?? system.alternativeCount(run.last, event))
+      run.take({ event, alternative: sample?.[index] ?? index })
     }
     return undefined
   }

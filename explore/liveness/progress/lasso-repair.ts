@@ -8,6 +8,7 @@
 import { EVENT, KINDS } from '../../../kernel/base/events/index.js'
 import { isPersistence } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyView, eventOf, kindOf, operandOf, type Run, type State } from '../../../kernel/index.js'
+import { wideAlternatives } from '../../../kernel/system/draws/index.js'
 import { isEnabled } from '../../../kernel/system/index.js'
 import type { LivenessProperty } from '../../../properties/internal.js'
 import { findSimilarMessageEvent } from '../../../traces/follow/index.js'
@@ -113,7 +114,9 @@ export class LassoRepair {
       const events = this.#untriedEvents(run, cycle, harmful)
       if (events.length === 0) break
       const event = events[this.#below(events.length)]!
-      const alternative = this.#below(system.alternativeCount(run.last, event))
+      const sample = wideAlternatives(system, run.last, event, this.random)
+      const index = this.#below(sample?.length ?? system.alternativeCount(run.last, event))
+      const alternative = sample?.[index] ?? index
       const surviving = this.#followCycle(system.successor(run.last, event, alternative))
       if (surviving === undefined) harmful.push(event)
       else {
@@ -169,8 +172,11 @@ export class LassoRepair {
         ? findSimilarMessageEvent(system, original, this.#enabledIn(state))
         : undefined
     if (event === undefined) return undefined
-    // A drawn alternative is negative, and means nothing in another state.
-    return { event, alternative: Math.max(0, alternative) % system.alternativeCount(state, event) }
+    // A drawn alternative is negative, and only its choices mean something in another state.
+    const label = alternative < 0 ? system.native!.labelOf(alternative) : undefined
+    const drawn = label === undefined ? undefined : system.native!.withLabel(state[0]!, operandOf(event), label, true)
+    const similar = drawn ?? wideAlternatives(system, state, event)?.[0]
+    return { event, alternative: similar ?? Math.max(0, alternative) % system.alternativeCount(state, event) }
   }
 
   #enabledIn(state: State): number[] {

@@ -8,6 +8,7 @@ import { lassoPathOf, type RunValidator } from '../graph/lasso-run.js'
 import { LazyGraph } from '../graph/lazy-graph.js'
 import { repeatsUnderView } from '../graph/view-check.js'
 import { AvoidingWalk } from './avoiding-walk.js'
+import { WideAllowance } from './wide-allowance.js'
 
 /** The budget of the walks that look for a shorter lasso, in steps for each step of the best one, and at most. */
 const WALK_STEPS_PER_STEP = 200
@@ -15,11 +16,16 @@ const WALK_STEPS_MAX = 40_000
 /** Each candidate costs a test of fairness, so a longer lasso is spared the passes that try quadratically many. */
 const ALL_PASSES_LENGTH_MAX = 30
 
-export function shrinkLasso(found: LassoRun, validator: RunValidator, shouldStop: () => boolean): LassoRun {
+export function shrinkLasso(found: LassoRun, validator: RunValidator, isStopped: () => boolean): LassoRun {
   const graph = new LazyGraph(validator.steps)
-  const failsAt = (run: Run): number | undefined => firstLassoIn(run, validator, graph)?.run.length
   const shrunk = catchModelError(() => {
-    const lasso = withShorterWalks(found, validator, shouldStop)
+    const lasso = withShorterWalks(found, validator, isStopped)
+    const allowance = new WideAllowance(found.run.system)
+    const shouldStop = (): boolean => allowance.isSpent || isStopped()
+    const failsAt = (run: Run): number | undefined => {
+      allowance.payForEnabled(run.last)
+      return firstLassoIn(run, validator, graph)?.run.length
+    }
     if (failsAt(lasso.run) === undefined) return found
     const direct = withoutDetours(lasso.run, failsAt, shouldStop)
     const quick = shrinkRun(direct, failsAt, { shouldStop, isQuick: true })
@@ -35,6 +41,7 @@ export function shrinkLasso(found: LassoRun, validator: RunValidator, shouldStop
 /** Removing steps from a long cycle seldom leaves it closed, so new walks first start from its earlier states. */
 function withShorterWalks(found: LassoRun, validator: RunValidator, shouldStop: () => boolean): LassoRun {
   const random = seedrandom.alea('shrink')
+  const allowance = new WideAllowance(found.run.system)
   let best = found
   for (let steps = 0; steps < Math.min(WALK_STEPS_MAX, WALK_STEPS_PER_STEP * best.run.length) && !shouldStop(); ) {
     const { run } = best
@@ -44,6 +51,10 @@ function withShorterWalks(found: LassoRun, validator: RunValidator, shouldStop: 
     const lasso = catchModelError(() => walk.find(2 * (run.length - position)))
     if (lasso !== undefined && !(lasso instanceof ModelError) && lasso.run.length < run.length) best = lasso
     steps += walk.steps + 1
+    catchModelError(() => {
+      for (const state of walk.visited) allowance.payForEnabled(state)
+    })
+    if (allowance.isSpent) break
   }
   return best
 }

@@ -3,6 +3,7 @@
  * every state in which it is pending. A machine that is stuck while it counts has no cycle, so only this probe keeps it from passing.
  */
 import seedrandom from 'seedrandom'
+import { TooManyOutcomes } from '../../../kernel/base/index.js'
 import { type AnyView, catchModelError, ModelError, Run, System } from '../../../kernel/index.js'
 import type { MachineState, MachineSystem } from '../../../kernel/machine/index.js'
 import { protocolOf, START } from '../../../kernel/machine-adapter/internal.js'
@@ -53,7 +54,10 @@ export class MachineProgress {
       const path: MachineState[] = [start, ...stem.map(({ target }) => target)].map((index) => [
         ...graph.set.read(index),
       ])
-      if (catchModelError(() => extendToGoal(path, validator, random)) !== true) {
+      const isReached = catchModelError(() => extendToGoal(path, validator, random))
+      // That is a limit of the search, and says nothing about progress.
+      if (isReached instanceof TooManyOutcomes) throw isReached
+      if (isReached !== true) {
         const trace = catchModelError(() => this.#lassoAfter(path.slice(0, stem.length + STEM_STEPS_MAX), property))
         if (trace === undefined || trace instanceof ModelError) this.#stalled.add(property.name)
         else this.violations.set(property.name, trace)

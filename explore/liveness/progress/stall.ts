@@ -3,6 +3,7 @@ import { EVENT, KINDS } from '../../../kernel/base/events/index.js'
 import { isLiveness, isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, isQuiescent, kindOf, Run, replayExactly, timerOf } from '../../../kernel/index.js'
 import { listedRun, ticksUntilWork, undecidedWaitIn } from '../../../kernel/internal.js'
+import { wideAlternatives } from '../../../kernel/system/draws/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { shrinkRun } from '../../../traces/index.js'
 import { Judge } from '../../judging/judge.js'
@@ -13,6 +14,7 @@ import { hasObligation, mayRelyOn, progressGoal, terminationGoal, weakestGoal } 
 import { listingsFrom } from './listings.js'
 import { type ProbeEffort, ProgressProbe } from './probe.js'
 import { StateSet } from './state-set.js'
+import { WideAllowance } from './wide-allowance.js'
 
 export interface Stall {
   /** The steps to the stalled state, followed by some of its fault-free continuation. Timeouts are unlimited. */
@@ -125,7 +127,8 @@ export function shrinkStall(found: Run, property: AnyProperty, shouldStop: () =>
   const seemsStalled = stallTest(property, judge, 'quick')
   const original = continueStall(stem, property)
   if (!seemsStalled(stem)) return original
-  const shrunk = shrinkStem(stem, seemsStalled, shouldStop)
+  const allowance = new WideAllowance(stem.system)
+  const shrunk = shrinkStem(stem, seemsStalled, () => allowance.isSpent || shouldStop())
   // The quick probe may mistake slow progress for none.
   if (!endsInStall(shrunk, property, judge)) return original
   const stall = continueStall(shrunk, property)
@@ -220,7 +223,9 @@ class RoundRobin {
     const count = this.#taken.get(event)?.count ?? 0
     this.#taken.set(event, { at: run.length, count: count + 1 })
     this.#workSteps = isTimeEvent(event) ? 0 : this.#workSteps + 1
-    run.take({ event, alternative: count % run.system.alternativeCount(run.last, event) })
+    const sample = wideAlternatives(run.system, run.last, event)
+    const index = count % (sample?.length ?? run.system.alternativeCount(run.last, event))
+    run.take({ event, alternative: sample?.[index] ?? index })
   }
 }
 

@@ -60,3 +60,28 @@ export function listAlternatives(system: SystemTables, state: State, event: numb
     return sample
   }
 }
+
+const WALK_SAMPLE_SIZE = 4
+
+/**
+ * Returns a few alternatives that change the state, if the event is a wide action of a machine. A walk takes one of these, because
+ * counting would compute every outcome at every step. Otherwise, or if none is found, it returns `undefined`, and the walk counts.
+ */
+export function wideAlternatives(
+  system: SystemTables,
+  state: State,
+  event: number,
+  random?: () => number,
+): readonly number[] | undefined {
+  const [{ native }, local, envelope] = [system, state[0]!, operandOf(event)]
+  const sample = native?.sample(local, envelope, WALK_SAMPLE_SIZE)
+  if (sample === undefined || sample.isComplete) return undefined
+  // The sample is the same on every visit, so new draws keep all outcomes within reach.
+  const drawn = Array.from({ length: random ? WALK_SAMPLE_SIZE : 0 }, () =>
+    native!.draw(local, envelope, Math.floor(random!() * 2 ** 30)),
+  )
+  const changing = [...sample.alternatives, ...drawn.filter((each) => typeof each === 'number')].filter(
+    (alternative) => system.reactions.reaction(~alternative).after !== local,
+  )
+  return changing.length > 0 ? changing : undefined
+}

@@ -122,6 +122,7 @@ async function searchWithin(state: CheckState, properties: readonly AnyProperty[
     for (const finding of report?.findings ?? []) state.noteForcedOutcomes(finding)
     if (report?.error !== undefined) throw searchErrorOf(report)
     if (report?.isTooWide) evidence.isTooWideForLiveness = true
+    if (report?.isTooWideForAnySearch) evidence.isTooWideForAnySearch = true
     if (report?.end === 'states') {
       await searchWithoutDelays(state, open, states)
       await searchDeclared(state, open, states)

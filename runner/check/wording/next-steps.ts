@@ -18,6 +18,10 @@ export interface NextStep {
   readonly command: string
 }
 
+/** Whether a search has met an action at which `exhaust` would stop too. */
+const isTooWide = ({ searched, isTooWideForAnySearch }: TargetOutcome): boolean =>
+  isTooWideForAnySearch === true || searched?.requested.isTooWideForAnySearch === true
+
 /**
  * Suggests how to prove the safety properties that only passed. If all states are too many, it falls back on the next
  * larger scope than those that were proved, and then on a scope that the suite declares for a proof.
@@ -27,7 +31,7 @@ export function proofStep(outcome: TargetOutcome, context: CheckContext): NextSt
   if (target.caughtBy !== null || unprovedPasses(outcome).length === 0) return undefined
   // If the check made no search of real code, the code is too slow for one or cannot be searched, so none is suggested.
   if (searched === undefined && target.protocol.definition.runtime !== undefined) return undefined
-  if (!searched?.requested.isGrowing) {
+  if (!searched?.requested.isGrowing && !isTooWide(outcome)) {
     const all = properties.some(({ verdict }) => verdict === 'invalid') ? ' --all' : ''
     return { purpose: 'all states', command: allStatesCommand(outcome, context) + all }
   }
@@ -61,7 +65,7 @@ export function livenessStep(outcome: TargetOutcome, context: CheckContext): Nex
   const search = outcome.searched?.requested
   const command = furtherLivenessSearch(outcome, context)
   const mayFinish = search !== undefined && !search.isGrowing && search.states < LIVENESS_STATES_MAX
-  return command !== undefined && mayFinish ? { purpose: 'liveness', command } : undefined
+  return command !== undefined && mayFinish && !isTooWide(outcome) ? { purpose: 'liveness', command } : undefined
 }
 
 /**
