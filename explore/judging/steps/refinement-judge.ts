@@ -4,7 +4,12 @@ import { PairTable } from '../../../kernel/base/integers/index.js'
 import { runGuarded } from '../../../kernel/guards/index.js'
 import { ModelError, type State } from '../../../kernel/index.js'
 import { type MachineState, MachineSystem } from '../../../kernel/machine/index.js'
-import { initialStateTest, mappedState, OutsideDomain, sampleOutcomes } from '../../../kernel/machine-adapter/internal.js'
+import {
+  initialStateTest,
+  mappedState,
+  OutsideDomain,
+  sampleOutcomes,
+} from '../../../kernel/machine-adapter/internal.js'
 import { messageWithLine } from '../../../kernel/system/index.js'
 import type { AnyStepProperty, RefinementRule } from '../../../properties/internal.js'
 import { DecisionTree, StepReader, type Traced } from './step-function.js'
@@ -125,7 +130,8 @@ export class RefinementJudge extends StepJudge {
         } catch (error) {
           if (!(error instanceof TooManyOutcomes)) throw error
           this.#tooWide.set(id, error)
-          for (const { next } of sampleOutcomes(specification, action, state, SAMPLE_SIZE)?.draws ?? []) add(next!, action)
+          for (const { next } of sampleOutcomes(specification, action, state, SAMPLE_SIZE)?.draws ?? [])
+            add(next!, action)
         }
     this.#successors[id] = found
     return found

@@ -133,7 +133,8 @@ export class SystemSteps {
       if (!(error instanceof TooManyOutcomes)) throw error
       // The run goes on for the other properties, and the reservation keeps this one from passing.
       const { name } = this.judge.property
-      const undecided = 'a step could not be compared with an action that has too many outcomes; give the refined machine fewer options'
+      const undecided =
+        'a step could not be compared with an action that has too many outcomes; give the refined machine fewer options'
       this.system.cluster.guards.reservations.set(name, { property: name, undecided })
       return true
     }

@@ -69,7 +69,7 @@ async function continueRuns(state: CheckState): Promise<void> {
     round.stepsMax === undefined ? round.runs : target.caughtBy === null ? 0 : done + Math.max(1, state.runs.runs)
   const dueAfter = (count: number): number =>
     Math.min(CONTINUATIONS_MAX, Math.ceil((count * quickShare) / RUNS_PER_CONTINUATION))
-  // A continuation needs every outcome of an action. Without them, runs can only show a violation, by getting stuck.
+  // A pass must not rest on a few outcomes of a wide action. Runs can then only show a violation, by getting stuck.
   const mayContinue = evidence.isTooWideForLiveness !== true
   const continuations = mayContinue ? Math.max(0, dueAfter(runs) - dueAfter(done)) : 0
   // Runs cannot show that an expected violation is absent.

@@ -15,6 +15,7 @@ import type { CheckedProperty } from '../result.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import { commandForTarget } from './commands.js'
 import { countOfBudget } from './faults-text.js'
+import { isTooWideToExhaust } from './searched-text.js'
 
 /** The outcome of a valid liveness property. */
 export function livenessPassText({ upTo, view }: Pick<CheckedProperty, 'upTo' | 'view'>): string {
@@ -23,11 +24,9 @@ export function livenessPassText({ upTo, view }: Pick<CheckedProperty, 'upTo' | 
 }
 
 /** The command that searches the states which the check did not reach; undefined if there are none. */
-export function furtherLivenessSearch(
-  { target, unfinishedLiveness = [] }: TargetOutcome,
-  { faults }: CheckContext,
-): string | undefined {
-  if (unfinishedLiveness.length === 0) return undefined
+export function furtherLivenessSearch(outcome: TargetOutcome, { faults }: CheckContext): string | undefined {
+  const { target, unfinishedLiveness = [] } = outcome
+  if (unfinishedLiveness.length === 0 || isTooWideToExhaust(outcome)) return undefined
   const command = commandForTarget('exhaust', target, {
     config: target.config,
     faults: applicableFaults(target, faults),

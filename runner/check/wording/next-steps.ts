@@ -10,17 +10,13 @@ import type { TargetOutcome } from '../target-outcome.js'
 import { commandForFiles, commandForTarget } from './commands.js'
 import { furtherLivenessSearch } from './liveness-text.js'
 import { scopeCommand } from './scopes.js'
-import { allStatesCommand, unprovedPasses } from './searched-text.js'
+import { allStatesCommand, isTooWideToExhaust, unprovedPasses } from './searched-text.js'
 
 export interface NextStep {
   /** A few words that say what the command adds. */
   readonly purpose: string
   readonly command: string
 }
-
-/** Whether a search has met an action at which `exhaust` would stop too. */
-const isTooWide = ({ searched, isTooWideForAnySearch }: TargetOutcome): boolean =>
-  isTooWideForAnySearch === true || searched?.requested.isTooWideForAnySearch === true
 
 /**
  * Suggests how to prove the safety properties that only passed. If all states are too many, it falls back on the next
@@ -31,7 +27,7 @@ export function proofStep(outcome: TargetOutcome, context: CheckContext): NextSt
   if (target.caughtBy !== null || unprovedPasses(outcome).length === 0) return undefined
   // If the check made no search of real code, the code is too slow for one or cannot be searched, so none is suggested.
   if (searched === undefined && target.protocol.definition.runtime !== undefined) return undefined
-  if (!searched?.requested.isGrowing && !isTooWide(outcome)) {
+  if (!searched?.requested.isGrowing && !isTooWideToExhaust(outcome)) {
     const all = properties.some(({ verdict }) => verdict === 'invalid') ? ' --all' : ''
     return { purpose: 'all states', command: allStatesCommand(outcome, context) + all }
   }
@@ -65,7 +61,7 @@ export function livenessStep(outcome: TargetOutcome, context: CheckContext): Nex
   const search = outcome.searched?.requested
   const command = furtherLivenessSearch(outcome, context)
   const mayFinish = search !== undefined && !search.isGrowing && search.states < LIVENESS_STATES_MAX
-  return command !== undefined && mayFinish && !isTooWide(outcome) ? { purpose: 'liveness', command } : undefined
+  return command !== undefined && mayFinish ? { purpose: 'liveness', command } : undefined
 }
 
 /**

@@ -80,12 +80,16 @@ export function proofRelianceText(outcomes: readonly TargetOutcome[]): string | 
   return effects.length === 0 ? undefined : `The proof ${effects.join(', and ')}.`
 }
 
-/** Returns the command that searches the remaining states, or `undefined` if none is needed. */
+/** Whether a search has met an action at which `exhaust` would stop too. */
+export const isTooWideToExhaust = ({ searched, isTooWideForAnySearch }: TargetOutcome): boolean =>
+  isTooWideForAnySearch === true || searched?.requested.isTooWideForAnySearch === true
+
+/** Returns the command that searches the remaining states, or `undefined` if none is needed or can. */
 export function furtherSearch(outcome: TargetOutcome, context: CheckContext): string | undefined {
   const { searched, properties, ledger } = outcome
   const hasFinding = properties.some((each) => isSafety(each) && ledger.finding(each)?.source === 'search')
   if (searched === undefined || hasFinding || searched.requested.isComplete) return undefined
-  return allStatesCommand(outcome, context)
+  return isTooWideToExhaust(outcome) ? undefined : allStatesCommand(outcome, context)
 }
 
 /** The safety properties that passed without a proof. Even a complete search may leave some: a symbolic one does not judge every kind. */
