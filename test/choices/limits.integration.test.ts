@@ -91,7 +91,7 @@ test.each([
 ])('with %i options that exceed the budget, suggesting exhaust is %s', async (last, isSuggested) => {
   const actions: PairActions = { Set: ({ x }) => x === 0 && { x: choose('amount', between(1, last)) } }
   const result = await check(pairSuite(actions, [always('positive', ({ x }) => x >= 0)]), BRIEF)
-  expect(JSON.stringify(result.targets).includes('exhaust')).toBe(isSuggested)
+  expect(JSON.stringify(result).includes('exhaust ')).toBe(isSuggested)
 })
 
 test.each([

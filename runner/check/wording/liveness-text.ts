@@ -15,13 +15,16 @@ import type { CheckedProperty } from '../result.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import { commandForTarget } from './commands.js'
 import { countOfBudget } from './faults-text.js'
-import { isTooWideToExhaust } from './searched-text.js'
 
 /** The outcome of a valid liveness property. */
 export function livenessPassText({ upTo, view }: Pick<CheckedProperty, 'upTo' | 'view'>): string {
   const scope = upTo === undefined ? 'proved' : `passed up to ${upTo}`
   return view === undefined ? scope : `${scope}; states compared by the view '${view}'`
 }
+
+/** Whether a search has met an action at which `exhaust` would stop too. */
+export const isTooWideToExhaust = ({ searched, isTooWideForAnySearch }: TargetOutcome): boolean =>
+  isTooWideForAnySearch === true || searched?.requested.isTooWideForAnySearch === true
 
 /** The command that searches the states which the check did not reach; undefined if there are none. */
 export function furtherLivenessSearch(outcome: TargetOutcome, { faults }: CheckContext): string | undefined {

@@ -8,9 +8,9 @@ import { RUNS_DEFAULT } from '../options.js'
 import type { CheckContext } from '../report-context.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import { commandForFiles, commandForTarget } from './commands.js'
-import { furtherLivenessSearch } from './liveness-text.js'
+import { furtherLivenessSearch, isTooWideToExhaust } from './liveness-text.js'
 import { scopeCommand } from './scopes.js'
-import { allStatesCommand, isTooWideToExhaust, unprovedPasses } from './searched-text.js'
+import { allStatesCommand, unprovedPasses } from './searched-text.js'
 
 export interface NextStep {
   /** A few words that say what the command adds. */

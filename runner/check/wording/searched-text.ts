@@ -16,7 +16,7 @@ import type { CheckContext } from '../report-context.js'
 import type { CheckedProperty } from '../result.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import { commandForTarget } from './commands.js'
-import { livenessPassText } from './liveness-text.js'
+import { isTooWideToExhaust, livenessPassText } from './liveness-text.js'
 
 /** Example: `every state within 9 steps (199,974 states); restricted to no operations, loss 0 (26 states)`. */
 export function searchedText({ searched, target }: TargetOutcome): string | undefined {
@@ -79,10 +79,6 @@ export function proofRelianceText(outcomes: readonly TargetOutcome[]): string | 
   })
   return effects.length === 0 ? undefined : `The proof ${effects.join(', and ')}.`
 }
-
-/** Whether a search has met an action at which `exhaust` would stop too. */
-export const isTooWideToExhaust = ({ searched, isTooWideForAnySearch }: TargetOutcome): boolean =>
-  isTooWideForAnySearch === true || searched?.requested.isTooWideForAnySearch === true
 
 /** Returns the command that searches the remaining states, or `undefined` if none is needed or can. */
 export function furtherSearch(outcome: TargetOutcome, context: CheckContext): string | undefined {
