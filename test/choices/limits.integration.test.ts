@@ -1,6 +1,7 @@
 /** Wide choices take bounded work wherever they are met, and a limit is never reported as a fault of the model. */
 import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
+import { machineChecker } from '../../explore/exhaustive/model/machine-instance.js'
 import { System } from '../../kernel/index.js'
 import { between, choose, range } from '../../kernel/machine/index.js'
 import { protocolOf } from '../../kernel/machine-adapter/internal.js'
@@ -86,12 +87,13 @@ test('runs that draw no change do not say that there is none', async () => {
 })
 
 test.each([
-  [HUGE, false],
-  [10_000, true],
-])('with %i options that exceed the budget, suggesting exhaust is %s', async (last, isSuggested) => {
+  [HUGE, true],
+  [10_000, undefined],
+])('a search whose budget is below %i options knows whether any other is hopeless: %s', (last, isHopeless) => {
   const actions: PairActions = { Set: ({ x }) => x === 0 && { x: choose('amount', between(1, last)) } }
-  const result = await check(pairSuite(actions, [always('positive', ({ x }) => x >= 0)]), BRIEF)
-  expect(JSON.stringify(result).includes('exhaust ')).toBe(isSuggested)
+  const { machine, properties } = pairSuite(actions, [always('positive', ({ x }) => x >= 0)])
+  const report = machineChecker(machine, properties as never, { wideWorkMax: 2_000 }).run()
+  expect([report.isTooWide, report.isTooWideForAnySearch]).toEqual([true, isHopeless])
 })
 
 test.each([
