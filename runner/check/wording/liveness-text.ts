@@ -22,12 +22,14 @@ export function livenessPassText({ upTo, view }: Pick<CheckedProperty, 'upTo' | 
   return view === undefined ? scope : `${scope}; states compared by the view '${view}'`
 }
 
+/** Whether a search has met an action at which `exhaust` would stop too. */
+export const isTooWideToExhaust = ({ searched, isTooWideForAnySearch }: TargetOutcome): boolean =>
+  isTooWideForAnySearch === true || searched?.requested.isTooWideForAnySearch === true
+
 /** The command that searches the states which the check did not reach; undefined if there are none. */
-export function furtherLivenessSearch(
-  { target, unfinishedLiveness = [] }: TargetOutcome,
-  { faults }: CheckContext,
-): string | undefined {
-  if (unfinishedLiveness.length === 0) return undefined
+export function furtherLivenessSearch(outcome: TargetOutcome, { faults }: CheckContext): string | undefined {
+  const { target, unfinishedLiveness = [] } = outcome
+  if (unfinishedLiveness.length === 0 || isTooWideToExhaust(outcome)) return undefined
   const command = commandForTarget('exhaust', target, {
     config: target.config,
     faults: applicableFaults(target, faults),

@@ -8,7 +8,7 @@ import { RUNS_DEFAULT } from '../options.js'
 import type { CheckContext } from '../report-context.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import { commandForFiles, commandForTarget } from './commands.js'
-import { furtherLivenessSearch } from './liveness-text.js'
+import { furtherLivenessSearch, isTooWideToExhaust } from './liveness-text.js'
 import { scopeCommand } from './scopes.js'
 import { allStatesCommand, unprovedPasses } from './searched-text.js'
 
@@ -27,7 +27,7 @@ export function proofStep(outcome: TargetOutcome, context: CheckContext): NextSt
   if (target.caughtBy !== null || unprovedPasses(outcome).length === 0) return undefined
   // If the check made no search of real code, the code is too slow for one or cannot be searched, so none is suggested.
   if (searched === undefined && target.protocol.definition.runtime !== undefined) return undefined
-  if (!searched?.requested.isGrowing) {
+  if (!searched?.requested.isGrowing && !isTooWideToExhaust(outcome)) {
     const all = properties.some(({ verdict }) => verdict === 'invalid') ? ' --all' : ''
     return { purpose: 'all states', command: allStatesCommand(outcome, context) + all }
   }

@@ -16,7 +16,7 @@ import type { CheckContext } from '../report-context.js'
 import type { CheckedProperty } from '../result.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import { commandForTarget } from './commands.js'
-import { livenessPassText } from './liveness-text.js'
+import { isTooWideToExhaust, livenessPassText } from './liveness-text.js'
 
 /** Example: `every state within 9 steps (199,974 states); restricted to no operations, loss 0 (26 states)`. */
 export function searchedText({ searched, target }: TargetOutcome): string | undefined {
@@ -80,12 +80,12 @@ export function proofRelianceText(outcomes: readonly TargetOutcome[]): string | 
   return effects.length === 0 ? undefined : `The proof ${effects.join(', and ')}.`
 }
 
-/** Returns the command that searches the remaining states, or `undefined` if none is needed. */
+/** Returns the command that searches the remaining states, or `undefined` if none is needed or can. */
 export function furtherSearch(outcome: TargetOutcome, context: CheckContext): string | undefined {
   const { searched, properties, ledger } = outcome
   const hasFinding = properties.some((each) => isSafety(each) && ledger.finding(each)?.source === 'search')
   if (searched === undefined || hasFinding || searched.requested.isComplete) return undefined
-  return allStatesCommand(outcome, context)
+  return isTooWideToExhaust(outcome) ? undefined : allStatesCommand(outcome, context)
 }
 
 /** The safety properties that passed without a proof. Even a complete search may leave some: a symbolic one does not judge every kind. */
