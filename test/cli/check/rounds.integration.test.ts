@@ -62,7 +62,7 @@ test('a report says when the runs were shared, with the command that gives all o
   const flags = ['--states', '0', '--guided', '0', '--depth', '3', '--no-database']
   const { stdout } = await quickly(['check', `${MANY}/allOpen`, ...flags])
   expect(stdout.match(/passed \(5,000 runs\)/g)).toHaveLength(4)
-  expect(stdout).toContain('Not checked  all states of 4 configurations\n')
+  expect(stdout).toContain('Not checked  all states of 4 configurations; the ends of 20,000 runs that reached the')
   const command = wordsOf(/10,000 runs for one: faultline (.*)/.exec(stdout)![1]!)
   expect((await quickly([...command, ...flags])).stdout).toContain('Checked      10,000 runs')
 })
@@ -134,12 +134,15 @@ test('a named configuration gets the whole budget, and --runs is taken as it is'
   expect(await targetsOf(`${SMALL} --runs 1500`)).toMatchObject({ large: { runs: 1_500 }, small: { runs: 1_500 } })
 })
 
-test('--bail reaches a bug in the last configuration after a few runs of the others, which are not passes', async () => {
-  const { large, small, duplicating } = await targetsOf('--bail --no-database')
+test.each([
+  ['the first search', '', 0],
+  ['a few runs of the others', '--guided 0', 20],
+])('--bail reaches a bug in the last configuration after %s, which gives no pass', async (_, flag, runs) => {
+  const { large, small, duplicating } = await targetsOf(`--bail --no-database ${flag}`.trim())
   expect(duplicating).toMatchObject({ verdict: 'invalid' })
   expect(duplicating!.runs).toBeLessThanOrEqual(20)
   for (const cut of [large, small])
-    expect(cut).toMatchObject({ runs: 20, verdict: 'unknown', properties: [{ verdict: 'unknown', cause: 'bail' }] })
+    expect(cut).toMatchObject({ runs, verdict: 'unknown', properties: [{ verdict: 'unknown', cause: 'bail' }] })
 })
 
 test.each([SMALL, '--bail --no-database'])(
@@ -164,7 +167,7 @@ test('merged shards give the report of one check', async () => {
 
 test('after Ctrl-C, the runs of every configuration count, and the violation of the last one is reported', async () => {
   let output = ''
-  const { code, stdout } = await faultline(`check ${FILE} --runs 100000000 --workers 1 --no-database`, {
+  const { code, stdout } = await faultline(`check ${FILE} --runs 100000000 --guided 0 --workers 1 --no-database`, {
     meanwhile: (child) =>
       child.stdout!.on('data', (text: string) => {
         if (!output.includes('\n  Found:') && (output + text).includes('\n  Found:')) child.kill('SIGINT')

@@ -9,8 +9,8 @@ const { machine, forSome } = variables((_: Config) => ({ time: anyValue<number>(
 const configsOf = (name: string, count: number, steps: number): Record<string, Config> =>
   Object.fromEntries(Array.from({ length: count }, (_, i) => [`${name}${i}`, { steps }]))
 
-/** After the choices 1, 3, 2. */
-const RARE_HASH = (((7919 + 1) * 31 + 3 * 7919 + 1) * 31 + 2 * 7919 + 1) % 1_000_003
+/** After the choices 1, 3, 2, 0. */
+const RARE_HASH = [1, 3, 2, 0].reduce((hash, choice) => (hash * 31 + choice * 7919 + 1) % 1_000_003, 0)
 
 const hashing = (name: string, configs: Record<string, Config>) =>
   machine({
@@ -20,7 +20,7 @@ const hashing = (name: string, configs: Record<string, Config>) =>
     actions: ({ steps }) => ({
       Go: forSome([0, 1, 2, 3], (choice) => ({ time, hash }) => {
         if (steps < 0) throw new Error('negative steps')
-        if (steps === 3 && time === 3 && hash === RARE_HASH) throw new Error('rare hash')
+        if (steps === 4 && time === 4 && hash === RARE_HASH) throw new Error('rare hash')
         return time < steps && { time: time + 1, hash: (hash * 31 + choice * 7919 + 1) % 1_000_003 }
       }),
     }),
@@ -51,7 +51,7 @@ export const laterError = machineSuite(
 )
 
 /** The first run decides the only property, and few runs reach the error. */
-export const decidedAtOnce = machineSuite(hashing('decided-at-once', configsOf('tiny', 1, 3)), [
+export const decidedAtOnce = machineSuite(hashing('decided-at-once', configsOf('tiny', 1, 4)), [
   sometimes<State>('time passes', ({ time }) => time > 0),
 ])
 

@@ -222,9 +222,11 @@ test('a known violation gets a trace only if one is asked for', async () => {
 test('a property is shrunk once, in the same configuration on any number of workers', async () => {
   const check = (flags: string) => quickly(`${CHECK} ${flags}`, { cwd: project({ limit: 1 }) })
   const { stdout } = await check('--workers 1')
-  expect(stdout).toMatch(/calm +violated: 'bounded' \(2 steps, run 0\)\n.*noisy +violated: 'bounded' \(run 0\)/)
+  expect(stdout).toMatch(
+    /calm +violated: 'bounded' \(2 steps, found by guided search\)\n.*noisy +violated: 'bounded' \(run 0\)/,
+  )
   expect((await check('--workers 2')).stdout).toBe(stdout)
-  expect((await check('--out all')).stdout.match(/\(2 steps, run 0\)/g)).toHaveLength(2)
+  expect((await check('--out all')).stdout.match(/\(2 steps, /g)).toHaveLength(2)
 })
 
 describe('lines that never ran', () => {

@@ -108,7 +108,7 @@ describe('a suite that lists its expected violations by name', () => {
     expect(oneLine(stdout)).toContain(
       "Failed: own (general) violates 'never aborts'. Expected: own (willing) violates 'never aborts'.",
     )
-    const bailed = await check(`${file}/unaware`, '--bail')
+    const bailed = await check(`${file}/unaware`, '--bail --guided 0')
     expect(bailed.stdout).toContain("Failed: two-phase-commit (general) violates 'never aborts'.")
   })
 })
