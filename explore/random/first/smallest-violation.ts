@@ -3,7 +3,7 @@
  * configuration, whose run has a node or an operation that the bug does not need, and shrinking cannot always remove those.
  *
  * The run that was found is first followed in each configuration that has no more nodes. Those that do not show the violation
- * then get a few rollouts each.
+ * that way get a few rollouts each, if they are smaller than the best configuration so far.
  */
 import { catchModelError, ModelError, Run, type System } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
@@ -14,8 +14,8 @@ import { sumOfBudgets } from '../guided/strategy.js'
 import type { ConfigurationSearch, ViolatingPath } from './configuration-search.js'
 import type { FirstFinding, SharedSearch } from './shared-search.js'
 
-/** The work of the rollouts in all other configurations together. */
-const ROLLOUT_WORK = 4_000
+/** The most work of the rollouts in all other configurations together. */
+const ROLLOUT_WORK = 3_000
 /** The ways of assigning the nodes and clients of a run to those of another configuration that are tried. */
 const ASSIGNMENTS_MAX = 3
 /** Shrinking costs more than looking, so the look ends after this many further violations. */
@@ -79,8 +79,9 @@ function* violationsIn(
     else if (run === undefined) missed.push(candidate)
   }
   for (const candidate of missed) {
-    if (shouldStop()) return
-    const run = catchModelError(() => searchedViolation(candidate.search, property, ROLLOUT_WORK / missed.length))
+    const isSmaller = compareSizes(sizeOf(candidate.search.system), sizeOf(bestRun().system)) < 0
+    if (!isSmaller || shouldStop()) return
+    const run = catchModelError(() => searchedViolation(candidate.search, property, ROLLOUT_WORK / candidates.length))
     if (run instanceof Run) yield { ...candidate, run }
   }
 }
