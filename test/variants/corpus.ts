@@ -56,6 +56,7 @@ export const DESIGNS: readonly Design[] = [
   { file: 'sink-batches.diff', family: 'idempotent-sink', answer: 'correct', config: 'orders' },
   { file: 'bug-sink-resume-skips.diff', family: 'idempotent-sink', answer: 'bug', config: 'orders' },
   { file: 'sink-parallel.ts', family: 'idempotent-sink', answer: 'correct', config: 'orders-lossy' },
+  { file: 'bug-sink-stale-record.ts', family: 'idempotent-sink', answer: 'bug' },
   { file: 'sink-async-insert.ts', family: 'idempotent-sink', answer: 'correct', config: 'orders' },
   { file: 'bug-sink-commits-ahead.ts', family: 'idempotent-sink', answer: 'bug' },
   { file: 'orchestrated-refund-queue.ts', family: 'orchestrated-saga', answer: 'correct', config: 'lossy' },

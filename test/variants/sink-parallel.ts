@@ -9,26 +9,31 @@ import { Map } from 'immutable'
 
 const { variant, next, send, setTimer } = vocabularyOf(idempotentSink, {
   state: { consumer: { open: Map<number, string>(), unconfirmed: null as number | null } },
-  messages: { end: { asked: null as number | null } },
+  messages: { record: { asked: null as number | null }, end: { asked: null as number | null } },
 })
 const isOrdered = ({ config }: Context<VocabularyOf<typeof idempotentSink>>) =>
   config.table !== 'orders' || !!config.expiries
 
-const parallel = variant(idempotentSink, 'parallel', ({ broker, consumer }) => ({
+const parallel = variant(idempotentSink, 'parallel', ({ consumer }) => ({
   broker: {
     receive: {
-      fetch: (state, fetch, context) =>
-        (fetch.offset ?? state.committed) < context.config.orders.length
-          ? broker.receive.fetch(state, fetch, context)
-          : next(state, send(fetch.from, { type: 'end', asked: fetch.offset })),
+      // A reply may answer a fetch from before a crash, so it names the offset that was asked for.
+      fetch(state, { from, offset: asked }, { config }) {
+        const offset = asked ?? state.committed
+        const order = config.orders[offset]
+        return next(
+          state,
+          send(from, order === undefined ? { type: 'end', asked } : { type: 'record', offset, order, asked }),
+        )
+      },
     },
   },
   consumer: {
     receive: {
       record(state, record, context) {
         if (isOrdered(context)) return consumer.receive.record(state, record, context)
-        const { offset, order } = record
-        if ((state.offset ?? offset) !== offset) return next(state)
+        const { offset, order, asked } = record
+        if (asked !== state.offset) return next(state)
         return next(
           state.merge({ offset: offset + 1, open: state.open.set(offset, order), isDone: false }),
           send('sink', { type: 'insert', order, offset }),
@@ -36,7 +41,6 @@ const parallel = variant(idempotentSink, 'parallel', ({ broker, consumer }) => (
           setTimer('retry'),
         )
       },
-      // An `end` may answer a fetch from before a crash, so it names the offset that was asked for.
       end: (state, end, context) =>
         isOrdered(context) || state.offset === end.asked ? consumer.receive.end(state, end, context) : next(state),
       written(state, written, context) {
