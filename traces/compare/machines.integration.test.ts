@@ -150,9 +150,10 @@ test('refuses machines with different variables', () => {
 })
 
 test('compares actions that are too wide to list by their choices, and calls no step impossible', () => {
-  const adding = (label: string, modulus: number) =>
-    protocol({ Add: () => ({ n: choose(label, between(0, 10 ** 12)) % modulus }) })
+  const adding = (label: string, modulus: number, first = 0) =>
+    protocol({ Add: () => ({ n: choose(label, between(first, first + 10 ** 12)) % modulus }) })
   expect(divergencePoint(adding('amount', 90), adding('amount', 90))).toBeUndefined()
   expect(divergencePoint(adding('amount', 91), adding('amount', 90))).toMatchObject({ step: 1, kind: 'effects' })
-  expect(() => divergencePoint(adding('sum', 90), adding('amount', 90))).toThrow('too many to compare')
+  expect(divergencePoint(adding('sum', 90), adding('amount', 90))).toBeUndefined()
+  expect(() => divergencePoint(adding('sum', 90, 10 ** 13), adding('amount', 90))).toThrow('too many to compare')
 })
