@@ -35,8 +35,9 @@ const NEW_SITUATION_GAIN = 5
 
 interface Case {
   readonly situation: number
-  /** The comparisons of the input with the node, and those within the node. */
+  /** One hash for each number of the node and each comparable number of the received message, saying which is greater. */
   readonly across: readonly number[]
+  /** The same for the pairs of the node's own numbers, and for each of them against 0 and 1. */
   readonly within: readonly number[]
   readonly search: ConfigurationSearch
   /** The state after such a step that has the most budget left, and then the shortest path. */
