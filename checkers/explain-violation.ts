@@ -1,4 +1,8 @@
-/** Keeps a violation that is certain if its evidence cannot be built. */
+/**
+ * Keeps a violation that is certain if its evidence cannot be built. The resulting warning fails any test of Faultline that did
+ * not plant it. Two algorithms that disagree are another matter: the verdict is then not certain, and the check ends with an
+ * internal error.
+ */
 import { explainOrElse } from '../kernel/base/index.js'
 import type { CheckResult, Evidence } from './verdict.js'
 

@@ -84,8 +84,9 @@ export interface Claim {
 }
 
 /**
- * The bearing of a check on its claim when it ends as expected. `limits`: the claim is true, but not in this situation.
- * `repairs`: the advice works. `explains`: background. The last two do not affect the verdict.
+ * The bearing of a check on its claim when it ends as expected. One check that `refutes` makes the claim refuted. Otherwise one
+ * that `limits` it, by a situation in which it is false, makes it conditional. With only `supports`, it holds, or is partial if it
+ * has an `open` part. `repairs` shows that the advice works, and `explains` gives background; neither affects the verdict.
  */
 export type Bearing = 'supports' | 'refutes' | 'limits' | 'repairs' | 'explains'
 

@@ -34,7 +34,7 @@ async function visit(path: string, options: Parameters<typeof opened>[1] = {}, b
 }
 
 test.each(['/', '/a/b/', '/é x/'])('navigation, search and reloading work under %s', async (base) => {
-  const { page, site, problems } = await visit('docs/results/counterexamples/or-set.html', {}, base)
+  const { page, site, problems } = await visit('docs/results/counterexamples/double-refund.html', {}, base)
   const sidebar = page.locator('.VPSidebar')
   await sidebar.getByRole('link', { name: 'Verdicts', exact: true }).click()
   await heading(page, 'Verdicts')

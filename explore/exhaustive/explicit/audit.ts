@@ -2,6 +2,13 @@
  * The audit of an explicit search. A counterexample is confirmed by replaying it, but a proof rests on the engine alone, so
  * the stored states are checked for signs of a race, a miscompiled instruction or a damaged checkpoint.
  *
+ * - The count and the sum of the hash slots must match the keys of all states in memory. This finds a lost slot or an overwritten key.
+ * - No key may occur twice. All states in memory are compared whenever the table is rebuilt, and a sample at the end.
+ * - The numbers of checked and expanded states must match those of stored states. This finds skipped work, and checkpoints
+ *   carry the counts.
+ * - The successors of evenly spaced states, and of the last ones, must be in memory, or on disk exactly once. This finds an
+ *   early end, or lost states.
+ *
  * The successors of an expanded state come from the engine's caches, so a passing audit runs no handler.
  */
 import { KernelBug } from '../../../kernel/index.js'

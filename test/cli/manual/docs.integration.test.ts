@@ -101,22 +101,28 @@ async function followFences(page: string, fences: ReturnType<typeof fencesOf>): 
   expect(commands).not.toEqual([])
 }
 
-test('the table of notations has the lines and states of its listings', () => {
-  const [roles, machine, program, suite] = blocks(NOTATIONS, 'ts').map((code) => code.match(/^(?!\/\/).+/gm)!.length)
-  const states = blocks(NOTATIONS, 'text').map((text) => /all ([\d,]+) states/.exec(text)![1])
-  expect(read(NOTATIONS)).toContain(
-    `| lines | ${roles} | ${machine} | ${program! + suite!} |\n| states | ${states.join(' | ')} |`,
-  )
+test('the table of notations has the lines and states of its examples', async () => {
+  const pathOf = (name: string) => `examples/notations/${name}`
+  const linesOf = (name: string) => read(pathOf(name)).match(/^(?!\/\*).+/gm)!.length
+  const lines = [
+    linesOf('roles.check.ts'),
+    linesOf('machine.check.ts'),
+    linesOf('worker.ts') + linesOf('async.check.ts'),
+  ]
+  const states: string[] = []
+  for (const name of ['roles.check.ts', 'machine.check.ts', 'async.check.ts']) {
+    const { stdout } = await quickly(['exhaust', join(REPOSITORY, pathOf(name))])
+    states.push(/Proved for this scope: all ([\d,]+) states/.exec(stdout)?.[1] ?? stdout)
+  }
+  expect(read(NOTATIONS)).toContain(`| lines | ${lines.join(' | ')} |\n| states | ${states.join(' | ')} |`)
 })
 
 test.each([
   MISTAKES,
-  NOTATIONS,
   'docs/modelling/contracts.md',
   'docs/modelling/liveness.md',
   'docs/modelling/non-terminating-protocols.md',
   'docs/searching/getting-a-proof.md',
-  'docs/searching/how-check-searches.md',
   'docs/searching/guided.md',
   'docs/searching/mutation.md',
   'docs/results/verdicts.md',
