@@ -11,6 +11,7 @@ import type { SearchReport } from '../../explore/exhaustive/index.js'
 import { PROOF_STATES } from '../../explore/index.js'
 import { System } from '../../kernel/index.js'
 import { addedTimersOf } from '../../kernel/internal.js'
+import type { Trace } from '../../traces/index.js'
 import { loadWireTarget, type WireTarget } from '../loading/wire-target.js'
 import type { Answers } from '../workers/messages.js'
 import type { SearchRequest } from './plan.js'
@@ -40,10 +41,16 @@ export async function searchWithFallback(target: WireTarget, request: SearchRequ
   if (request.checkpoint !== undefined) return search(target, request)
   const reserve = await search(shared, limitedTo(RESERVE_STATES, request))
   const free = await search(target, request)
-  return isCutShort(free.report) && ['complete', 'violation'].includes(reserve.report.end)
-    ? combined(reserve, free)
-    : free
+  if (!isCutShort(free.report)) return free
+  if (['complete', 'violation'].includes(reserve.report.end)) return combined(reserve, free)
+  // A reserve that reached its own limit proves nothing, but it may have gone past a violation, such as that of a lemma.
+  const counterexamples = new Map([...reserve.counterexamples].map(([name, trace]) => [name, inFreeSearch(trace)]))
+  return withFindingsOf(free, { ...reserve, counterexamples })
 }
+
+/** The shortest run within the shared bound need not be the shortest once the added timers are free. */
+const inFreeSearch = (trace: Trace): Trace =>
+  trace.minimality === 'shortest' ? { ...trace, minimality: '1-minimal' } : trace
 
 const limitedTo = (states: number, { limits, order, ...request }: SearchRequest): SearchRequest => ({
   ...request,
@@ -60,20 +67,26 @@ const limitedTo = (states: number, { limits, order, ...request }: SearchRequest)
 const isCutShort = ({ end, error }: SearchReport): boolean =>
   error === undefined && !['complete', 'violation', 'reached'].includes(end)
 
-/** Returns the result of the search with the shared bound, plus the runs and stalls that only the free search found. */
+/** Returns the result of the search with the shared bound, and records how far the free search got. */
 function combined(shared: Answer, free: Answer): Answer {
-  const findings = shared.report.findings.map((own, i) => {
-    const found = [own, free.report.findings[i]!]
+  const answer = withFindingsOf(shared, free)
+  return { ...answer, report: { ...answer.report, freeTimerStates: free.report.distinct } }
+}
+
+/** Returns the result of `main`, plus the runs and stalls that only `other` found. */
+function withFindingsOf(main: Answer, other: Answer): Answer {
+  const findings = main.report.findings.map((own, i) => {
+    const found = [own, other.report.findings[i]!]
     return found.find(({ length }) => length !== undefined) ?? found.find(({ isStalled }) => isStalled) ?? own
   })
-  const isFromFree = (name: string): boolean =>
-    findings.some((each, i) => each.property === name && each !== shared.report.findings[i])
+  const isFromOther = (name: string): boolean =>
+    findings.some((each, i) => each.property === name && each !== main.report.findings[i])
   return {
-    ...shared,
-    report: { ...shared.report, findings, freeTimerStates: free.report.distinct },
+    ...main,
+    report: { ...main.report, findings },
     counterexamples: new Map([
-      ...shared.counterexamples,
-      ...[...free.counterexamples].filter(([name]) => isFromFree(name)),
+      ...main.counterexamples,
+      ...[...other.counterexamples].filter(([name]) => isFromOther(name)),
     ]),
   }
 }

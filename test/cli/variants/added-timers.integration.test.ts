@@ -30,6 +30,16 @@ test.each(['counter', 'reply'])('the search of %s ends with the shared bound, an
   expect(flowed(stdout)).toContain('Proved for this scope, with again counted against the bound on timeouts')
 })
 
+test.each([
+  ['erasing', 1, /a vote is never changed +step +lemma violated in 5 steps\n/],
+  ['keeping', 0, /Passed up to the limits of the search\. Nothing is proved/],
+])('if both searches of %s reach their limit, the result has what either found', async (name, code, shown) => {
+  const target = `${model('wide-timer.ts')}/${name}`
+  const ended = await quickly(['exhaust', target, '--config', '{"timeouts":0}', '--states', '400', '--workers', '1'])
+  expect(ended.stdout).toMatch(shown)
+  expect(ended.code).toBe(code)
+})
+
 test('the timer that a copy adds fires under the bound of its original, and the trace replays', async () => {
   const cwd = folder()
   await quickly('init . --from orchestrated-saga', { cwd })
