@@ -49,6 +49,8 @@ export const DESIGNS: readonly Design[] = [
   { file: 'commit-read-only.diff', family: 'two-phase-commit', answer: 'correct', config: 'willing', needsWaiver: true },
   { file: 'bug-commit-restart-aborts.ts', family: 'two-phase-commit', answer: 'bug', config: 'willing' },
   { file: 'commit-unforced-record.ts', family: 'two-phase-commit', answer: 'correct', config: 'willing', needsWaiver: true },
+  { file: 'commit-asks-after-restart.ts', family: 'two-phase-commit', answer: 'correct', config: 'willing', needsWaiver: true },
+  { file: 'bug-commit-forgets-vote.ts', family: 'two-phase-commit', answer: 'bug', config: 'willing' },
   { file: 'commit-last-agent.ts', family: 'two-phase-commit', answer: 'trade', config: 'coordinator-lost' },
   { file: 'bug-commit-record-expires.ts', family: 'two-phase-commit', answer: 'bug', config: 'general' },
   { file: 'bug-commit-one-phase.ts', family: 'two-phase-commit', answer: 'bug', config: 'sole-unwilling' },

@@ -1,6 +1,7 @@
 /** Liveness of clusters: fairness, bounds, views, and the classic examples of two-phase commit and Raft. */
 import { describe, expect, it } from 'vitest'
-import { type AnyProtocol, ModelError } from '../../../kernel/index.js'
+import { type AnyProtocol, ModelError, vocabularyOf } from '../../../kernel/index.js'
+import { twoPhaseCommit } from '../../../models/two-phase-commit/index.js'
 import {
   type AnyProperty,
   catalogue,
@@ -233,6 +234,8 @@ function fromCatalogue(name: string, config: string, property: string) {
 
 describe('two-phase commit', () => {
   const DECIDES = 'whoever is prepared decides in the end, if what crashed is restarted'
+  const { variant } = vocabularyOf(twoPhaseCommit)
+  const forgetful = erased(variant(twoPhaseCommit, 'forgetful', { participant: { durable: ['decision'] } }))
 
   it('blocks forever, after four steps, if the coordinator crashes permanently', () => {
     const target = fromCatalogue('two-phase-commit', 'coordinator-lost', DECIDES)
@@ -240,20 +243,34 @@ describe('two-phase commit', () => {
     expect(shape).toEqual([4, 0])
     expect(trace.minimality).toBe('shortest')
     expect(happens(trace)).toEqual(['invoke', 'crash', 'deliver', 'deliver'])
-    expect(trace.why[0]).toBe('participant1 and participant2 voted yes and can neither commit nor abort alone.')
+    expect(trace.why[1]).toBe('participant1 and participant2 voted yes and can neither commit nor abort alone.')
     expect(flawAt(3)).toBe('the state after step 4 is not the one after step 3')
     expect(judged(...target).report).toMatchObject({
       distinct: 2_577,
-      findings: [{ nonVacuousStates: 873, cut: 565, length: 4 }],
+      findings: [{ nonVacuousStates: 986, cut: 565, length: 4 }],
     })
+  })
+
+  it('is violated by a participant that forgets its yes vote, although nobody is blocked afterwards', () => {
+    const [, property, options] = fromCatalogue('two-phase-commit', 'willing', DECIDES)
+    const { trace } = lassoOf(forgetful, property, options)
+    expect(happens(trace)).toEqual(expect.arrayContaining(['crash', 'restart']))
+    expect(trace.why[1]).toBe('A participant has forgotten that it voted yes, and never learns the decision.')
+  })
+
+  it('shrinks a lasso that a progress probe found beyond the limit of the search', () => {
+    const [, property, options] = fromCatalogue('two-phase-commit', 'general', DECIDES)
+    const { trace } = lassoOf(forgetful, property, { ...options, limits: { states: 2_000 } })
+    expect(trace.minimality).toBe('1-minimal')
+    expect(trace.steps.length).toBeLessThan(trace.origin.steps)
   })
 
   it('decides if crashed nodes restart, up to two timeouts', () => {
     const { verdict, report } = judged(...fromCatalogue('two-phase-commit', 'willing', DECIDES))
-    expect(report).toMatchObject({ distinct: 91_201, findings: [{ nonVacuousStates: 37_931 }] })
+    expect(report).toMatchObject({ distinct: 91_201, findings: [{ nonVacuousStates: 44_878 }] })
     expect(verdict).toMatchObject({
       verdict: 'valid',
-      upTo: 'timeout ≤ 2; cut off while still waiting in 25,062 states',
+      upTo: 'timeout ≤ 2; cut off while still waiting in 27,370 states',
     })
   })
 })

@@ -1,5 +1,5 @@
 /** Properties of atomic commitment. Source: Gray & Lamport, "Consensus on Transaction Commit" (2006), section 2. */
-import type { ViewOf } from '../../../kernel/index.js'
+import type { NodeId, ViewOf } from '../../../kernel/index.js'
 import { mayStayCutOff } from '../../../models/index.js'
 import { transactionCommitSpec } from '../../../models/specs/index.js'
 import * as model from '../../../models/two-phase-commit/index.js'
@@ -27,6 +27,9 @@ const mayBlockForever = (config: Config): boolean => config.crash === 'is final'
 /** Names of the participants that took a decision. */
 const participantsThatDecided = ({ nodes, ids }: View, decision: Decision) =>
   ids.participant.filter((_, i) => nodes.participant[i]!.decision === decision)
+
+const decisionOf = ({ nodes, ids }: View, id: NodeId): Decision | null =>
+  nodes.participant[ids.participant.indexOf(id)]!.decision
 
 /** The outcomes reported to clients. */
 const reportedOutcomes = ({ history }: View) => history.flatMap(({ type, value }) => (type === 'ok' ? [value] : []))
@@ -166,12 +169,18 @@ const blocksOnlyWithoutCoordinator = finallyHolds<View>(
   { only: mayBlockForever, explain: (view) => [...explainBlocked(view), 'The coordinator is up.'] },
 )
 
-/** Crashes are faults, so recovery is not implicit. Restarts need an explicit fairness assumption. */
+/**
+ * The obligation belongs to one participant, and ends only with its decision or its permanent crash. If it ended whenever no
+ * participant is blocked, a design could meet it by forgetting a yes vote in a crash, and lose its part of a committed transaction.
+ *
+ * Crashes are faults, so recovery is not implicit. Restarts need an explicit fairness assumption.
+ */
 const terminates = leadsTo<View>(
   'whoever is prepared decides in the end, if what crashed is restarted',
-  isBlocked,
-  (view) => !isBlocked(view),
+  (view, id: NodeId) => blockedParticipants(view).includes(id),
+  (view, id: NodeId) => decisionOf(view, id) !== null || (view.config.crash === 'is final' && !view.isUp(id)),
   {
+    forEach: ({ ids }) => ids.participant,
     title: 'every prepared participant eventually decides, if crashed nodes restart',
     only: (config) => mayPrepare(config) && !mayStayCutOff(config.faults ?? {}),
     searchedIn: ({ participants }) => participants < 3,
@@ -181,7 +190,10 @@ const terminates = leadsTo<View>(
       mayBlockForever(config)
         ? 'the coordinator crashes permanently while participants wait for its decision'
         : undefined,
-    explain: explainBlocked,
+    explain: (view) =>
+      isBlocked(view)
+        ? explainBlocked(view)
+        : 'A participant has forgotten that it voted yes, and never learns the decision.',
   },
 )
 
