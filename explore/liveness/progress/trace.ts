@@ -5,10 +5,10 @@ import {
   isQuiescenceProperty,
   type KindJudgedOn,
 } from '../../../kernel/base/property-kinds/index.js'
-import { type Run, type System, viewOf } from '../../../kernel/index.js'
+import { type AnyView, type Run, type System, viewOf } from '../../../kernel/index.js'
 import { timeoutsSpentBy } from '../../../kernel/internal.js'
 import type { AnyProperty } from '../../../properties/index.js'
-import { instancesOf } from '../../../properties/internal.js'
+import { instancesOf, type LivenessProperty } from '../../../properties/internal.js'
 import { explanationFields, type SentencePart, type TraceExplanation } from '../../../traces/explanation/index.js'
 import { propertyTitle, recordTrace, type Trace, traceProperty, unshrunkScenarioOf } from '../../../traces/index.js'
 import { count } from '../../../traces/render/index.js'
@@ -25,9 +25,11 @@ import { citingSentences, guardedExplanation, pastOf } from '../../judging/past.
 import { violationSentences } from '../../judging/recorded.js'
 import type { ReplayVerdict, ShortestOptions } from '../../judging/results.js'
 import { forEachScopeOf } from '../graph/cluster-steps.js'
+import type { LassoRun } from '../graph/concretise.js'
 import { fairnessLabelOf } from '../graph/labels.js'
 import { lassoTrace } from '../graph/lasso-trace.js'
 import { isWaitingForTime, mayRelyOn, progressGoal } from './goal.js'
+import { LassoFinder } from './lasso-finder.js'
 import { ProgressProbe } from './probe.js'
 import {
   continueStall,
@@ -66,14 +68,16 @@ export function stallTrace(
     shrinkUndecidedWait(found, property, shouldStop) ??
     (keepsStem ? continueStall(found, property) : shrinkStall(found, property, shouldStop))
   const { run, cycleStart } = stall
-  if (cycleStart !== undefined && isLiveness(property))
+  if (cycleStart !== undefined && isLiveness(property)) {
+    const lasso = { run, start: cycleStart }
     return lassoTrace(
-      { run, start: cycleStart },
+      keepsStem ? lasso : shrunkLasso(lasso, found.system, property, shouldStop),
       property,
       modelFile,
       { seed, run: index, steps: run.length },
       unshrunkScenarioOf(given.system),
     )
+  }
   return recordTrace(run, {
     modelFile,
     unshrunk,
@@ -89,6 +93,20 @@ export function stallTrace(
       ...traceReads(run, (property as PredicateProperty).holds),
     })),
   })
+}
+
+/** Shrinking a stall removes steps only from its stem. Once the continuation has closed a cycle, the whole run can be shrunk. */
+function shrunkLasso(
+  lasso: LassoRun,
+  system: System,
+  property: LivenessProperty<AnyView>,
+  shouldStop: () => boolean = () => false,
+): LassoRun {
+  for (const finder of LassoFinder.allOf(system, property)) {
+    const confirmed = finder.confirm(lasso)
+    if (confirmed !== undefined) return finder.shrink(confirmed, shouldStop)
+  }
+  return lasso
 }
 
 /** Judges the replayed run of an endless `finally` trace, or of a trace whose verdict is `unknown`. */
