@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { impatientParticipant, twoPhaseCommit } from '../../models/two-phase-commit/index.js'
+import { always } from '../../properties/index.js'
 import { twoPhaseCommitSuite } from '../../properties/suites/two-phase-commit/suite.js'
 import { schedules } from '../walks/schedules.js'
 import { assertHolds, runOf, Violation } from './assert-holds.js'
@@ -41,4 +42,31 @@ test('a schedule replays to the same run, and its enabled events replay on anoth
   expect(again.schedule()).toEqual(run.schedule())
   expect(() => assertHolds(again, agreement)).toThrow(Violation)
   expect(() => assertHolds(runOf(twoPhaseCommit, schedule), agreement)).not.toThrow()
+})
+
+test('every property that is given is checked', () => {
+  const { run } = found()
+  const harmless = always('nothing is wrong', () => true)
+  expect(() => assertHolds(run, harmless, harmless)).not.toThrow()
+  expect(() => assertHolds(run, harmless, agreement)).toThrow(Violation)
+})
+
+test('a suite in place of a property or a protocol gets a message', () => {
+  const suite = twoPhaseCommitSuite as never
+  for (const wrong of [suite, properties, 'agreement', undefined])
+    expect(() => assertHolds(found().run, wrong as never)).toThrow(/^expected a property, as from/)
+  expect(() => schedules(suite)).toThrow(/^expected a protocol, such as/)
+  expect(() => runOf(suite, [])).toThrow(/^expected a protocol, such as/)
+})
+
+test('the views of a run show a condition that fails and recovers, which its last view hides', () => {
+  const runs = schedules(twoPhaseCommit, { faults: { crash: 1, restart: 1 } })
+  const isUp = (view: { isUp(node: string): boolean }) => view.isUp('coordinator')
+  const { counterexample } = fc.check(
+    fc.property(runs, (run) => run.views.every(isUp)),
+    { seed: 1 },
+  )
+  expect(counterexample![0].schedule()).toEqual([{ type: 'crash', node: 'coordinator' }])
+  const recovered = fc.sample(runs, { seed: 1, numRuns: 100 }).find((run) => isUp(run.view) && !run.views.every(isUp))!
+  expect(recovered.views.map(isUp)).toEqual(recovered.states.map((_, n) => isUp(recovered.prefix(n).view)))
 })

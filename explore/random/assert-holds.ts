@@ -1,14 +1,15 @@
 /** Helpers for user tests that generate `schedules` with fast-check. */
 import { checkOptionNames, knownName } from '../../kernel/base/index.js'
 import { isLiveness, isReachability } from '../../kernel/base/property-kinds/index.js'
-import { type AnyProtocol, type Run, replayEnabled, type ScheduledEvent, System } from '../../kernel/index.js'
+import { type Run, replayEnabled, type ScheduledEvent, System } from '../../kernel/index.js'
 import { EVENT_TYPES } from '../../kernel/system/index.js'
 import { rememberSecretsOfProtocol } from '../../kernel/user-code/source/index.js'
+import { describeValue } from '../../kernel/value/index.js'
 import type { AnyProperty, Property } from '../../properties/index.js'
 import { recordTrace, renderTrace, traceProperty } from '../../traces/index.js'
 import { Judge } from '../judging/judge.js'
 import { explain } from '../judging/recorded.js'
-import { type RunView, SCHEDULE_OPTIONS, type ScheduleOptions } from '../walks/schedules.js'
+import { knownProtocol, type RunView, SCHEDULE_OPTIONS, type ScheduleOptions } from '../walks/schedules.js'
 
 /** Thrown when a run violates a property. The message draws the run up to the violation, and explains it. */
 export class Violation extends Error {
@@ -28,12 +29,17 @@ const RENDERING = { width: 100, ascii: false, color: false }
 const judges = new WeakMap<System, Judge>()
 
 /**
- * Throws a `Violation` if the run violates the property. No finite run can violate a `sometimes` or a liveness
- * property, so these are rejected.
+ * Throws a `Violation` if the run violates one of the properties, whatever their options `only` and `expectation` say. No finite
+ * run can violate a `sometimes` or a liveness property, so these are rejected.
  * `await fc.assert(fc.property(schedules(protocol), (run) => assertHolds(run, property)))`
  */
-export function assertHolds(run: Run, property: Property<never>): void {
-  const known = property as unknown as AnyProperty
+export function assertHolds(run: Run, property: Property<never>, ...others: readonly Property<never>[]): void {
+  for (const each of [property, ...others]) assertOneHolds(run, each as unknown as AnyProperty)
+}
+
+function assertOneHolds(run: Run, known: AnyProperty): void {
+  if (typeof known?.kind !== 'string')
+    throw new TypeError(`expected a property, as from always(…) or history(…), got ${describeValue(known)}`)
   if (isReachability(known))
     throw new TypeError(`expected a property that a run can violate, got the ${known.kind} '${known.name}'`)
   if (isLiveness(known))
@@ -68,5 +74,5 @@ export function runOf<P extends { readonly name: string }>(
   // It takes the options that the schedule was generated with.
   checkOptionNames('runOf', options, SCHEDULE_OPTIONS)
   for (const { type } of schedule) knownName('type of event', type, EVENT_TYPES)
-  return replayEnabled(new System(protocol as unknown as AnyProtocol, options), schedule) as Run<RunView<P>>
+  return replayEnabled(new System(knownProtocol(protocol), options), schedule) as Run<RunView<P>>
 }

@@ -42,9 +42,14 @@ export class Run<View = unknown> {
     return this.states[this.states.length - 1]!
   }
 
-  /** The last state, as properties receive it. For the state after step `n`, use `run.prefix(n).view`. */
+  /** The last state, as properties receive it. A condition that can fail and recover must be tested on all `views`. */
   get view(): View {
     return viewOf(this.system, this.last) as View
+  }
+
+  /** Every state of the run: `views[0]` is the initial one, and `views[n]` the one after step `n`. */
+  get views(): readonly View[] {
+    return this.states.map((state) => viewOf(this.system, state) as View)
   }
 
   /** Takes one enabled choice. A thrown `ModelError` carries the schedule that led to it. */
