@@ -17,13 +17,15 @@ interface KnownViolation {
   readonly name: string
   /** The properties that a configuration violates. Empty for a planted bug. */
   readonly properties: readonly string[]
-  /** The suite's sentences on why it happens. */
-  readonly reasons: readonly string[]
+  /** The suite's sentences on why it happens. In a configuration, each belongs to one property. */
+  readonly reasons: readonly { readonly text: string; readonly property?: string }[]
 }
 
 export interface ViolationMatches {
   /** Present if the checks were chosen because they violate this property, and not because they mention the words. */
   readonly property?: string
+  /** Set if that property is only the level that the words stand for, so that the checks may show another anomaly. */
+  readonly isImplied?: true
   /** The arguments of `check`, for at most one violation of each protocol. The best match is first. */
   readonly checks: readonly (readonly string[])[]
 }
@@ -35,15 +37,22 @@ export function findKnownViolations(query: string, suites: readonly Suite[]): Vi
   const known = suites.flatMap(knownViolationsOf)
   const isWanted = (text: string): boolean => stemsOf(text).join() === wanted.join()
   const hasPhrase = (text: string): boolean => `,${stemsOf(text)},`.includes(`,${wanted},`)
-  const mentioning = (matches: (text: string) => boolean) =>
-    known.filter(({ name, reasons }) => [name, ...reasons].some(matches))
+  const mentioning = (matches: (text: string) => boolean) => known.flatMap((each) => narrowedTo(matches, each) ?? [])
   const violated = known.flatMap(({ properties }) => properties)
-  return (
-    violationsOf(violated.find(isWanted), known) ??
-    matchesOf([...mentioning(isWanted), ...mentioning(hasPhrase)]) ??
-    // Another name of a level, such as PL-3, or an anomaly that a level forbids, such as G2-item.
-    violationsOf(levelNamed(query), known)
-  )
+  const direct =
+    violationsOf(violated.find(isWanted), known) ?? matchesOf([...mentioning(isWanted), ...mentioning(hasPhrase)])
+  if (direct !== undefined) return direct
+  // Another name of a level, such as PL-3, or an anomaly that a level forbids, such as G2-item.
+  const implied = violationsOf(levelNamed(query), known)
+  return implied && { ...implied, isImplied: true }
+}
+
+/** A configuration may violate several properties. If only the reason of one matches, the check selects that property. */
+function narrowedTo(matches: (text: string) => boolean, known: KnownViolation): KnownViolation | undefined {
+  if (matches(known.name)) return known
+  const reason = known.reasons.find(({ text }) => matches(text))
+  if (reason?.property === undefined || known.properties.length === 1) return reason && known
+  return { ...known, args: [...known.args, '--property', reason.property] }
 }
 
 /** The configurations that violate the least come first, because they show what only this property forbids. */
@@ -65,7 +74,10 @@ function knownViolationsOf(suite: Suite): KnownViolation[] {
       (property) => !isReachability(property) && expectationIn(suite, property, name).type === 'violated',
     )
     if (violated.length === 0) return []
-    const reasons = violated.flatMap((property) => expectedReason(expectationIn(suite, property, name)) ?? [])
+    const reasons = violated.flatMap((property) => {
+      const text = expectedReason(expectationIn(suite, property, name))
+      return text === undefined ? [] : { text, property: property.name }
+    })
     const properties = violated.map((property) => property.name)
     return { suite, args: [suite.protocol.name, '--config', name], name, properties, reasons }
   })
@@ -74,7 +86,7 @@ function knownViolationsOf(suite: Suite): KnownViolation[] {
     args: [protocolName(protocol)],
     name: protocol.variant!,
     properties: [],
-    reasons: about === undefined ? [] : [about],
+    reasons: about === undefined ? [] : [{ text: about }],
   }))
   return [...configs, ...bugs]
 }

@@ -31,6 +31,15 @@ test('a level means the property, and not a configuration of that name', () => {
   expect(checksFor('serializable').join()).not.toContain('etcd')
 })
 
+test('an anomaly that no suite mentions is not promised by the checks of its level', () => {
+  expect(linesFor('phantom-read')[1]).toContain('may show any anomaly that it forbids')
+  expect(linesFor('serializable').join()).not.toContain('may show')
+})
+
+test('a check selects the property whose reason has the words, if its configuration violates others too', () => {
+  expect(checksFor('stale-read')[0]).toMatch(/^streaming-replication --config synchronous --property /)
+})
+
 test('the models that are left out are counted', () => {
   expect(linesFor('linearizable').slice(5)).toEqual([expect.stringMatching(/^ {2}and \d+ more /)])
 })

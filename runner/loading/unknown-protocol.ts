@@ -29,12 +29,14 @@ function knownViolationsError(name: string, suites: readonly Suite[]): UsageErro
   if (suites.some(({ protocol }) => protocol.name.includes(name.toLowerCase()))) return undefined
   const matches = findKnownViolations(name, suites)
   if (matches === undefined) return undefined
-  const { property, checks } = matches
+  const { property, isImplied, checks } = matches
   const violation = property === undefined ? 'whose name or description mentions it' : `of '${property}'`
   const omitted = checks.length - CHECKS_MAX
   return new UsageError(
     [
-      `no protocol '${name}'. These checks find a violation ${violation}:`,
+      isImplied
+        ? `no protocol '${name}'. It stands for the level '${property}'.\nThese checks violate that level, but may show any anomaly that it forbids:`
+        : `no protocol '${name}'. These checks find a violation ${violation}:`,
       ...checks.slice(0, CHECKS_MAX).map((args) => `  ${faultlineCommand('check', ...args)}`),
       ...(omitted > 0 ? [`  and ${omitted} more (faultline list --verbose shows all)`] : []),
     ].join('\n'),
