@@ -78,12 +78,14 @@ const SIGNS: ReadonlySet<string> = new Set(['→', '->', '+', '−', '-', '='])
 
 /**
  * Splits text at the spaces where a line may break. A message stays with its receiver, and a field or flag with its
- * value. Inside brackets, a line breaks only after a comma or before a nested bracket.
+ * value. Inside brackets, a line breaks only after a comma or before a nested bracket, and never within the quoted key of
+ * an object literal, which the reader may have to copy.
  */
 function splitAtBreaks(text: string): string[] {
   const found: string[] = []
   let depth = 0
   let before = ''
+  let isQuoted = false
   for (const word of text.trim().split(SINGLE_SPACE)) {
     const isJoined =
       SIGNS.has(before) || SIGNS.has(word) || /.(→|->)./.test(word) || /^(…|\.\.\.|\+\d+|--[a-z]+|step)$/.test(before)
@@ -91,11 +93,12 @@ function splitAtBreaks(text: string): string[] {
     const last = found.at(-1)
     if (
       last !== undefined &&
-      (isJoined || isTrailingEllipsis || (depth > 0 && !before.endsWith(',') && !/^[[{]/.test(word)))
+      (isJoined || isQuoted || isTrailingEllipsis || (depth > 0 && !before.endsWith(',') && !/^[[{]/.test(word)))
     )
       found[found.length - 1] = `${last} ${word}`
     else found.push(word)
     depth = Math.max(0, depth + (word.match(/[([{]/g)?.length ?? 0) - (word.match(/[)\]}]/g)?.length ?? 0))
+    isQuoted = (isQuoted || (before === '{' && word.startsWith("'"))) && !/.'\W*$/.test(word)
     before = word
   }
   return found
