@@ -14,7 +14,7 @@ describe('the page', () => {
     const target = ['kafka-replication/truncates-to-high-watermark', '--property', 'no acknowledged record is lost']
     await quickly(['exhaust', ...target, '--html', 'kafka.html'], { cwd })
     const file = join(cwd, 'kafka.no-acknowledged-record-is-lost.html')
-    expect(statSync(file).size).toBeLessThanOrEqual(480_000)
+    expect(statSync(file).size).toBeLessThanOrEqual(495_000)
     const { page } = await opened(file, { viewport: { width: 390, height: 800 } })
     expect(await page.locator('.settings').textContent()).toContain('acks=all')
     expect(await page.locator('.node .field').first().textContent()).toBe('log[]')

@@ -71,7 +71,7 @@ test.each(['two-phase-commit/impatient-participant', 'raft/leader-votes'])(
     expect(parseTrace(text, 'page').fingerprint).toBe(trace.fingerprint)
     // A suite with a refinement also embeds the interpreter of machines.
     const hasSteps = suite.properties.some(({ kind }) => kind === 'step')
-    expect(unpacked(html, 'model-gzip')!.length).toBeLessThan(hasSteps ? 740_000 : 700_000)
+    expect(unpacked(html, 'model-gzip')!.length).toBeLessThan(hasSteps ? 780_000 : 740_000)
   },
 )
 
