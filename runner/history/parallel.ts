@@ -1,6 +1,7 @@
 /**
  * Checks the objects of one history in parallel. The result is independent of the number of workers: each turn depends
- * only on its object, and the first illegal object of a round decides, whichever finishes first.
+ * only on its object, and the first illegal object of a round decides, whichever finishes first. A worker that runs out of
+ * memory leaves its object undecided.
  */
 import type { CheckResult, LinearizabilityEvidence } from '../../checkers/index.js'
 import { type PendingJudgement, searchUntil, type Turn, type TurnResult } from '../../checkers/linearizability/index.js'
