@@ -99,29 +99,49 @@ const noVotersAbort = finallyHolds<View>('every participant that voted no aborts
   explain: (view) => `${undecidedNoVoters(view).join(' and ')} voted no, but ends without an abort on record.`,
 })
 
-const wrongOutcomes = (view: View) =>
-  reportedOutcomes(view).filter(
-    (answer) =>
-      !isDecision(answer) || participantsThatDecided(view, answer === 'commit' ? 'abort' : 'commit').length > 0,
+/**
+ * A failed request has not taken effect, and never will. One of several may fail while another commits the transaction,
+ * so only the failure of all of them means abort.
+ */
+function haveAllRequestsFailed({ history }: View): boolean {
+  const [invoked, failed] = (['invoke', 'fail'] as const).map(
+    (wanted) => history.filter(({ type }) => type === wanted).length,
   )
+  return failed! > 0 && failed === invoked
+}
 
-const responseMatchesDecision = always<View>('the client is told what the participants do', none(wrongOutcomes), {
-  title: 'the response matches the decision of the participants',
-  explain(view) {
-    const [answer] = wrongOutcomes(view)
-    return isDecision(answer)
-      ? `The client was told ${answer}, and a participant did the opposite.`
-      : 'The response to the client says neither commit nor abort.'
-  },
-})
+/** Responses are also compared with each other, because participants may have forgotten their decision by the time of a retry. */
+function responseMismatch(view: View): string | undefined {
+  const answers = reportedOutcomes(view)
+  const someDecided = (decision: Decision) => participantsThatDecided(view, decision).length > 0
+  if (!answers.every(isDecision)) return 'The response to the client says neither commit nor abort.'
+  const contradicted = answers.find((answer) => someDecided(answer === 'commit' ? 'abort' : 'commit'))
+  if (contradicted !== undefined) return `The client was told ${contradicted}, and a participant did the opposite.`
+  if (answers.includes('commit') && answers.includes('abort'))
+    return 'One request for the transaction was answered with commit, and another with abort.'
+  if (haveAllRequestsFailed(view) && someDecided('commit'))
+    return 'Every request failed, which says that it took no effect, but a participant committed.'
+  return undefined
+}
 
-/** A participant may forget its decision and learn it again, as in presumed commit. */
+const responseMatchesDecision = always<View>(
+  'the client is told what the participants do',
+  (view) => responseMismatch(view) === undefined,
+  { title: 'the response matches the decision of the participants', explain: (view) => responseMismatch(view) ?? [] },
+)
+
+/**
+ * A participant may forget its decision and learn it again, as in presumed commit, or discard the record of a finished
+ * transaction. But if a crash erases a commit, it must leave the participant prepared, or nothing would complete that commit.
+ */
 const neverReversed = everyStep<View>(
   'no participant reverses its decision',
-  forEachNodeStep<View, 'participant'>(
-    'participant',
-    (before, after) => before.decision === null || after.decision === null || after.decision === before.decision,
-  ),
+  forEachNodeStep<View, 'participant'>('participant', (before, after, event) => {
+    if (before.decision === null) return true
+    if (after.decision !== null) return after.decision === before.decision
+    return event.type !== 'crash' || before.decision === 'abort' || after.vote === 'yes'
+  }),
+  { title: 'no participant reverses its decision, or loses a commit in a crash' },
 )
 
 function resourceManagerState({ vote, decision }: View['nodes']['participant'][number]) {
@@ -220,7 +240,7 @@ export const twoPhaseCommitSuite = catalogueSuite(
         only: allVoteYes,
       }),
     ),
-    sometimes('every participant aborts', ({ nodes }) => nodes.participant.every((p) => p.decision === 'abort')),
+    lemma(sometimes('every participant aborts', ({ nodes }) => nodes.participant.every((p) => p.decision === 'abort'))),
     sometimes('the client is told to have committed', (view) => reportedOutcomes(view).includes('commit'), {
       title: 'the client receives a commit response',
       only: allVoteYes,
