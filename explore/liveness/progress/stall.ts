@@ -144,6 +144,8 @@ function shrinkStem(stem: Run, isStalled: (run: Run) => boolean, shouldStop: () 
     else low = middle + 1
   }
   if (high === 0) return stem.prefix(0)
+  // A probe remembers the states from which it has reached the goal, so a later call can withdraw the answer of an earlier one.
+  if (!isStalled(stem.prefix(high))) return stem
   return shrinkRun(stem.prefix(high), (run) => (isStalled(run) ? run.length : undefined), { shouldStop }).run
 }
 
