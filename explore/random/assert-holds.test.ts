@@ -1,7 +1,9 @@
 import fc from 'fast-check'
+import { Record } from 'immutable'
 import { expect, test } from 'vitest'
+import { type ViewOf, vocabulary } from '../../kernel/index.js'
 import { impatientParticipant, twoPhaseCommit } from '../../models/two-phase-commit/index.js'
-import { always } from '../../properties/index.js'
+import { always, finallyHolds } from '../../properties/index.js'
 import { twoPhaseCommitSuite } from '../../properties/suites/two-phase-commit/suite.js'
 import { schedules } from '../walks/schedules.js'
 import { assertHolds, runOf, Violation } from './assert-holds.js'
@@ -69,4 +71,45 @@ test('the views of a run show a condition that fails and recovers, which its las
   expect(counterexample![0].schedule()).toEqual([{ type: 'crash', node: 'coordinator' }])
   const recovered = fc.sample(runs, { seed: 1, numRuns: 100 }).find((run) => isUp(run.view) && !run.views.every(isUp))!
   expect(recovered.views.map(isUp)).toEqual(recovered.states.map((_, n) => isUp(recovered.prefix(n).view)))
+})
+
+test.each([
+  [true, 'passes'],
+  [false, 'fails'],
+])('if a request that is retried forever is answered (%s), a finallyHolds %s', (isAnswered) => {
+  const { role, next, send, setTimer, protocol } = vocabulary<{
+    role: 'worker' | 'server'
+    message: { type: 'ask' } | { type: 'grant' }
+    timer: 'retry'
+  }>()
+  const State = Record({ isDone: false })
+  const worker = role({
+    init: () => next(State(), setTimer('retry')),
+    timeout: {
+      retry: (state) => (state.isDone ? next(state) : next(state, send('server', { type: 'ask' }), setTimer('retry'))),
+    },
+    receive: { grant: (state) => next(state.set('isDone', true)) },
+  })
+  const server = role({
+    init: () => State(),
+    receive: { ask: (state) => (isAnswered ? next(state, send('worker', { type: 'grant' })) : next(state)) },
+  })
+  const asking = protocol({
+    name: 'asking',
+    roles: { worker, server },
+    cluster: () => ({ worker: 1, server: 1 }),
+    configs: { default: {} },
+    workload: () => [],
+    bounds: { timeout: 3 },
+  })
+  const done = finallyHolds<ViewOf<typeof asking>>('it is done', ({ nodes }) => nodes.worker[0]!.isDone)
+  // Runs of two steps end before the answer can arrive, and the others at the bound.
+  for (const depth of [2, 200]) {
+    const { errorInstance } = fc.check(
+      fc.property(schedules(asking, { depth }), (run) => assertHolds(run, done)),
+      { seed: 1 },
+    )
+    if (isAnswered) expect(errorInstance).toBeNull()
+    else expect((errorInstance as Violation).message).toMatch(/VIOLATED: it is done .*repeat forever/s)
+  }
 })

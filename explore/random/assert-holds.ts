@@ -1,6 +1,6 @@
 /** Helpers for user tests that generate `schedules` with fast-check. */
 import { checkOptionNames, knownName } from '../../kernel/base/index.js'
-import { isLiveness, isReachability } from '../../kernel/base/property-kinds/index.js'
+import { isLiveness, isQuiescenceProperty, isReachability } from '../../kernel/base/property-kinds/index.js'
 import { type Run, replayEnabled, type ScheduledEvent, System } from '../../kernel/index.js'
 import { EVENT_TYPES } from '../../kernel/system/index.js'
 import { rememberSecretsOfProtocol } from '../../kernel/user-code/source/index.js'
@@ -9,6 +9,7 @@ import type { AnyProperty, Property } from '../../properties/index.js'
 import { recordTrace, renderTrace, traceProperty } from '../../traces/index.js'
 import { Judge } from '../judging/judge.js'
 import { explain } from '../judging/recorded.js'
+import { nonTerminationTest, stallTrace } from '../liveness/progress/index.js'
 import { knownProtocol, type RunView, SCHEDULE_OPTIONS, type ScheduleOptions } from '../walks/schedules.js'
 
 /** Thrown when a run violates a property. The message draws the run up to the violation, and explains it. */
@@ -49,8 +50,14 @@ function assertOneHolds(run: Run, known: AnyProperty): void {
   const judge = judges.get(run.system) ?? new Judge(run.system)
   judges.set(run.system, judge)
   const step = judge.failsAt(run, known)
-  if (step === undefined) return
+  // A run that ends with work left has not been judged. As in `check`, it must still be able to finish.
+  const isStalled = step === undefined && isQuiescenceProperty(known) && nonTerminationTest(known, judge, 'full')(run)
+  if (step === undefined && !isStalled) return
   rememberSecretsOfProtocol(run.system.cluster.protocol)
+  if (step === undefined) {
+    const stall = stallTrace(run, known, { modelFile: null, seed: null, run: null })
+    throw new Violation(`\n${renderTrace(stall, RENDERING)}`, run.length)
+  }
   const failing = run.prefix(step)
   const trace = recordTrace(failing, {
     modelFile: null,
