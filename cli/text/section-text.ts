@@ -223,9 +223,16 @@ function resultTexts(outcome: TargetOutcome, width: number): string[] {
   return [...problems, ...(showsSummary ? summary : []), ...(isVerbose() ? details : [])]
 }
 
-/** Returns one line if the parts fit, and otherwise one for each. */
-const joinWithin = (parts: string[], width: number): string[] =>
-  parts.length > 0 && widthOf(parts.join('; ')) <= width ? [parts.join('; ')] : parts
+/** Puts as many whole parts on each line as fit. */
+function joinWithin(parts: readonly string[], width: number): string[] {
+  const lines: string[] = []
+  for (const part of parts) {
+    const joined = `${lines.at(-1)}; ${part}`
+    if (lines.length > 0 && widthOf(joined) <= width) lines[lines.length - 1] = joined
+    else lines.push(part)
+  }
+  return lines
+}
 
 const isKnown = ({ expected }: CheckedProperty): boolean => expected === 'refuted'
 
