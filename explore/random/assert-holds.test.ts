@@ -113,3 +113,15 @@ test.each([
     else expect((errorInstance as Violation).message).toMatch(/VIOLATED: it is done .*repeat forever/s)
   }
 })
+
+test('a finallyHolds that an ordinary run violates is shown by a run that goes on to its end', () => {
+  const unblocked = properties.find(({ name }) => name === 'every participant that voted yes learns the decision')!
+  const runs = schedules(twoPhaseCommit, { config: 'coordinator-lost' })
+  const { counterexample } = fc.check(
+    fc.property(runs, (run) => assertHolds(run, unblocked)),
+    { seed: 1 },
+  )
+  const [run] = counterexample!
+  expect(run.view.inFlight).toEqual([])
+  expect(() => assertHolds(run.prefix(run.length - 1), unblocked)).not.toThrow()
+})

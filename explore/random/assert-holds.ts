@@ -9,8 +9,14 @@ import type { AnyProperty, Property } from '../../properties/index.js'
 import { recordTrace, renderTrace, traceProperty } from '../../traces/index.js'
 import { Judge } from '../judging/judge.js'
 import { explain } from '../judging/recorded.js'
-import { nonTerminationTest, stallTrace } from '../liveness/progress/index.js'
-import { knownProtocol, type RunView, SCHEDULE_OPTIONS, type ScheduleOptions } from '../walks/schedules.js'
+import { continueStall, endsInStall, listedStall, stallTrace } from '../liveness/progress/index.js'
+import {
+  DEPTH_DEFAULT,
+  knownProtocol,
+  type RunView,
+  SCHEDULE_OPTIONS,
+  type ScheduleOptions,
+} from '../walks/schedules.js'
 
 /** Thrown when a run violates a property. The message draws the run up to the violation, and explains it. */
 export class Violation extends Error {
@@ -50,14 +56,11 @@ function assertOneHolds(run: Run, known: AnyProperty): void {
   const judge = judges.get(run.system) ?? new Judge(run.system)
   judges.set(run.system, judge)
   const step = judge.failsAt(run, known)
-  // A run that ends with work left has not been judged. As in `check`, it must still be able to finish.
-  const isStalled = step === undefined && isQuiescenceProperty(known) && nonTerminationTest(known, judge, 'full')(run)
-  if (step === undefined && !isStalled) return
-  rememberSecretsOfProtocol(run.system.cluster.protocol)
   if (step === undefined) {
-    const stall = stallTrace(run, known, { modelFile: null, seed: null, run: null })
-    throw new Violation(`\n${renderTrace(stall, RENDERING)}`, run.length)
+    if (isQuiescenceProperty(known)) assertCanFinish(run, known, judge)
+    return
   }
+  rememberSecretsOfProtocol(run.system.cluster.protocol)
   const failing = run.prefix(step)
   const trace = recordTrace(failing, {
     modelFile: null,
@@ -67,6 +70,20 @@ function assertOneHolds(run: Run, known: AnyProperty): void {
     ...explain(failing, known, judge),
   })
   throw new Violation(`\n${renderTrace(trace, RENDERING)}`, step)
+}
+
+/** A run that ends with work left has not been judged. As in `check`, it must still be able to finish with the property true. */
+function assertCanFinish(run: Run, property: AnyProperty, judge: Judge): void {
+  if (!endsInStall(run, property, judge)) return
+  // An ordinary run can show such a violation whole. Failing here would shrink that run to a prefix which hides its end.
+  const { run: continued, endsViolated } = continueStall(listedStall(run, property), property)
+  if (endsViolated && continued.length <= DEPTH_DEFAULT) {
+    const withinBounds = replayEnabled(run.system, continued.schedule())
+    if (judge.failsAt(withinBounds, property) !== undefined) return
+  }
+  rememberSecretsOfProtocol(run.system.cluster.protocol)
+  const trace = stallTrace(run, property, { modelFile: null, seed: null, run: null })
+  throw new Violation(`\n${renderTrace(trace, RENDERING)}`, run.length)
 }
 
 /**
