@@ -234,7 +234,8 @@ function fromCatalogue(name: string, config: string, property: string) {
 
 describe('two-phase commit', () => {
   const DECIDES = 'whoever is prepared decides in the end, if what crashed is restarted'
-  const { variant } = vocabularyOf(twoPhaseCommit)
+  const commitWords = vocabularyOf(twoPhaseCommit)
+  const { variant } = commitWords
   const forgetful = erased(variant(twoPhaseCommit, 'forgetful', { participant: { durable: ['decision'] } }))
 
   it('blocks forever, after four steps, if the coordinator crashes permanently', () => {
@@ -255,12 +256,31 @@ describe('two-phase commit', () => {
     const [, property, options] = fromCatalogue('two-phase-commit', 'willing', DECIDES)
     const { trace } = lassoOf(forgetful, property, options)
     expect(happens(trace)).toEqual(expect.arrayContaining(['crash', 'restart']))
-    expect(trace.why[1]).toBe('A participant has forgotten that it voted yes, and never learns the decision.')
+    expect(trace.why[1]).toBe('A participant has forgotten that it voted yes, and never records the decision.')
+  })
+
+  it('holds for a participant that erases its record when it is told to abort', () => {
+    const [, property, options] = fromCatalogue('two-phase-commit', 'sole-participant', DECIDES)
+    const erasing = variant(twoPhaseCommit, 'erasing', ({ participant }) => ({
+      participant: {
+        obsolete: () => false,
+        receive: {
+          decide: (state, message, context) =>
+            message.decision === 'abort'
+              ? commitWords.next(state.set('vote', null))
+              : participant.receive.decide(state, message, context),
+        },
+      },
+    }))
+    expect(judged(erased(erasing), property, options).verdict.verdict).toBe('valid')
   })
 
   it('shrinks a lasso that a progress probe found beyond the limit of the search', () => {
     const [, property, options] = fromCatalogue('two-phase-commit', 'general', DECIDES)
-    const { trace } = lassoOf(forgetful, property, { ...options, limits: { states: 2_000 } })
+    const silent = variant(twoPhaseCommit, 'silent', {
+      participant: { timeout: { decision: (state) => commitWords.next(state) } },
+    })
+    const { trace } = lassoOf(erased(silent), property, { ...options, limits: { states: 2_000 } })
     expect(trace.minimality).toBe('1-minimal')
     expect(trace.steps.length).toBeLessThan(trace.origin.steps)
   })

@@ -1,4 +1,5 @@
 /** What the sink's tables must hold, and that the writers finish. Expected values come from the input alone. */
+import { pairOperations } from '../../../checkers/history/index.js'
 import type { ViewOf } from '../../../kernel/index.js'
 import type { idempotentSink } from '../../../models/idempotent-sink/index.js'
 import { always, finallyHolds, none } from '../../kinds/property.js'
@@ -63,6 +64,22 @@ export const reportMatchesRun = always<View>(
       if (writtenByRun === 0) return `${report}, but names no run as its writer.`
       return `${report} from run ${writtenByRun}, ${counted === undefined ? 'which does not exist' : `which counted ${counted}`}.`
     },
+  },
+)
+
+const isReportOfFailedRun = ({ history, nodes }: View): boolean =>
+  pairOperations(history).some(
+    ({ f, status, input }) => f === 'report' && status === 'fail' && input === nodes.sink[0]!.writtenByRun,
+  )
+
+/** A timeout leaves the outcome open, so a run that gives up must respond with `abandon`, and not with `fail`. */
+export const failedRunHasNoEffect = always<View>(
+  'a run that has failed never writes the report',
+  (view) => !isReportOfFailedRun(view),
+  {
+    only: hasRuns,
+    explain: ({ nodes }) =>
+      `The scheduler was told that run ${nodes.sink[0]!.writtenByRun} failed, but that run wrote the report.`,
   },
 )
 

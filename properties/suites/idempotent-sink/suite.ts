@@ -15,6 +15,7 @@ import { lemma } from '../../oracles/lemma.js'
 import { explainRepeatedEffect, hasRepeatedEffect, missingOrders } from './effects.js'
 import {
   consumerFinishes,
+  failedRunHasNoEffect,
   hasExpiringKeys,
   hasOrders,
   hasRuns,
@@ -106,6 +107,7 @@ export const idempotentSinkSuite = catalogueSuite(
     atLeastOnce,
     reportNeverRegresses,
     reportMatchesRun,
+    failedRunHasNoEffect,
     tablesOnlyGrow,
     lemma(implementsEffectOnce),
     tablesMatchInput,

@@ -88,8 +88,10 @@ function explainFailedCompensations(view: SagaView, order: string): string[] {
 
 const wrongResponses = (view: SagaView) =>
   pairOperations(view.history).filter(({ status, input, output }) => {
-    if (status !== 'ok') return false
     const order = String(input)
+    // Compensations may follow a failure, but an order that passes the pivot takes effect.
+    if (status === 'fail') return isAssigned(view, order)
+    if (status !== 'ok') return false
     return output === 'CONFIRMED' ? !isFulfilled(view, order) : output !== 'CANCELLED' || !isCompensated(view, order)
   })
 
@@ -99,8 +101,8 @@ export const responseMatchesOutcome = always<SagaView>(
   {
     title: 'the response to the customer matches the outcome of the saga',
     explain: (view) =>
-      wrongResponses(view).flatMap(({ input, output }) => [
-        `The customer was told that the order is ${output}. ${statusText(view, String(input))}`,
+      wrongResponses(view).flatMap(({ status, input, output }) => [
+        `The customer was told that the order ${status === 'fail' ? 'has failed' : `is ${output}`}. ${statusText(view, String(input))}`,
         ...explainFailedCompensations(view, String(input)),
       ]),
   },

@@ -3,6 +3,7 @@
  * section 1, for the first; the tutorial's takeaway for the others.
  */
 
+import { pairOperations } from '../../../checkers/history/index.js'
 import type { ViewOf } from '../../../kernel/index.js'
 import { type Entry, type orderSaga, repairedListeners } from '../../../models/order-saga/index.js'
 import { leadsTo } from '../../kinds/liveness.js'
@@ -90,7 +91,14 @@ export const noChargeWithoutDelivery = finallyHolds<OrderSagaView>(
 )
 
 export const isFinal = ({ status }: OrderOutcome): boolean => status === 'CONFIRMED' || status === 'CANCELLED'
-const unsettled = (view: OrderSagaView) => placedOrders(view).filter((id) => !isFinal(outcome(view, id)))
+
+/** The orders whose request ended in this way. */
+export const ordersAnswered = ({ history }: OrderSagaView, wanted: 'ok' | 'fail'): string[] =>
+  pairOperations(history).flatMap(({ status, input }) => (status === wanted ? [String(input)] : []))
+
+/** An acknowledged order counts even if no service has a record of it. */
+const unsettled = (view: OrderSagaView) =>
+  [...new Set([...placedOrders(view), ...ordersAnswered(view, 'ok')])].filter((id) => !isFinal(outcome(view, id)))
 
 export const noOrderStuck = finallyHolds<OrderSagaView>('no order is stuck', none(unsettled), {
   remedies,

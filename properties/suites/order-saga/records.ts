@@ -4,7 +4,7 @@ import { always, finallyHolds, none } from '../../kinds/property.js'
 import { everyStep } from '../../kinds/step.js'
 import { unlessWiped } from '../../oracles/wipes.js'
 import { holdsInAllDesigns, mayCancel, mayFail, reaches } from './conditions.js'
-import { notificationsOf, type OrderSagaView, outcome, placedOrders } from './promises.js'
+import { notificationsOf, type OrderSagaView, ordersAnswered, outcome, placedOrders } from './promises.js'
 
 function unfoundedStatuses(view: OrderSagaView): string[] {
   const { payment, inventory } = view.nodes
@@ -52,6 +52,8 @@ function wrongNotifications(view: OrderSagaView): string[] {
   return placedOrders(view).flatMap((id) => {
     const { status } = outcome(view, id)
     const texts = notificationsOf(view, id)
+    if (status === 'CONFIRMED' && ordersAnswered(view, 'fail').includes(id))
+      return [`Order ${id} ends as CONFIRMED, but the customer was told that placing it had failed.`]
     if (new Set(texts).size < texts.length) return [`The customer got the same notification about ${id} twice.`]
     // Other properties require the order to be settled, and the customer to be notified at all.
     if (texts.length === 0 || texts.some((text) => text.includes(String(status).toLowerCase()))) return []

@@ -28,9 +28,6 @@ const mayBlockForever = (config: Config): boolean => config.crash === 'is final'
 const participantsThatDecided = ({ nodes, ids }: View, decision: Decision) =>
   ids.participant.filter((_, i) => nodes.participant[i]!.decision === decision)
 
-const decisionOf = ({ nodes, ids }: View, id: NodeId): Decision | null =>
-  nodes.participant[ids.participant.indexOf(id)]!.decision
-
 /** The outcomes reported to clients. */
 const reportedOutcomes = ({ history }: View) => history.flatMap(({ type, value }) => (type === 'ok' ? [value] : []))
 
@@ -189,16 +186,28 @@ const blocksOnlyWithoutCoordinator = finallyHolds<View>(
   { only: mayBlockForever, explain: (view) => [...explainBlocked(view), 'The coordinator is up.'] },
 )
 
+const isAbortKnown = (view: View): boolean =>
+  view.nodes.coordinator[0]!.decision === 'abort' ||
+  participantsThatDecided(view, 'abort').length > 0 ||
+  reportedOutcomes(view).includes('abort')
+
+/** Whether a participant owes no decision any more. If the transaction has aborted, it may just erase its record. */
+function isReleased(view: View, id: NodeId): boolean {
+  const { vote, decision } = view.nodes.participant[view.ids.participant.indexOf(id)]!
+  if (decision !== null || (view.config.crash === 'is final' && !view.isUp(id))) return true
+  return vote !== 'yes' && isAbortKnown(view)
+}
+
 /**
- * The obligation belongs to one participant, and ends only with its decision or its permanent crash. If it ended whenever no
- * participant is blocked, a design could meet it by forgetting a yes vote in a crash, and lose its part of a committed transaction.
+ * The obligation belongs to one participant. If it ended whenever no participant is blocked, a design could meet it by
+ * forgetting a yes vote in a crash, and lose its part of a committed transaction.
  *
  * Crashes are faults, so recovery is not implicit. Restarts need an explicit fairness assumption.
  */
 const terminates = leadsTo<View>(
   'whoever is prepared decides in the end, if what crashed is restarted',
   (view, id: NodeId) => blockedParticipants(view).includes(id),
-  (view, id: NodeId) => decisionOf(view, id) !== null || (view.config.crash === 'is final' && !view.isUp(id)),
+  isReleased,
   {
     forEach: ({ ids }) => ids.participant,
     title: 'every prepared participant eventually decides, if crashed nodes restart',
@@ -213,7 +222,7 @@ const terminates = leadsTo<View>(
     explain: (view) =>
       isBlocked(view)
         ? explainBlocked(view)
-        : 'A participant has forgotten that it voted yes, and never learns the decision.',
+        : 'A participant has forgotten that it voted yes, and never records the decision.',
   },
 )
 
