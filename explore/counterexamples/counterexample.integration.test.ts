@@ -20,7 +20,7 @@ const bugs = catalogue
   .filter(({ name }) => name !== 'raft/applies-retries')
 
 const DEPTH = 120
-/** Seeds that find the bug within 100 runs, for bugs that seeds 1 and 2 do not. */
+/** Seeds that find the bug within 1,000 runs, for bugs that seeds 1 and 2 do not. */
 const SEEDS: Readonly<Record<string, readonly [number, number]>> = {
   'two-phase-commit/decision-not-logged': [6, 36],
   'quorum-store/no-query': [2, 3],
@@ -29,6 +29,8 @@ const SEEDS: Readonly<Record<string, readonly [number, number]>> = {
   'raft/acknowledges-at-once': [27, 40],
   'raft/reads-without-asking': [16, 19],
   'raft-lease/lease-ignores-skew': [3, 28],
+  'dynamo-store/epoch-from-copy': [5, 15],
+  'cassandra-store/failed-write-replayed': [22, 23],
   'output-committer/leaves-attempts': [12, 47],
 }
 const propertyOf = (suite: Suite, bug: PlantedBug) => suite.properties.find(({ name }) => name === bug.caughtBy)!
