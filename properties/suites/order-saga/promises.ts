@@ -92,9 +92,13 @@ export const noChargeWithoutDelivery = finallyHolds<OrderSagaView>(
 
 export const isFinal = ({ status }: OrderOutcome): boolean => status === 'CONFIRMED' || status === 'CANCELLED'
 
-/** The orders whose request ended in this way. */
-export const ordersAnswered = ({ history }: OrderSagaView, wanted: 'ok' | 'fail'): string[] =>
-  pairOperations(history).flatMap(({ status, input }) => (status === wanted ? [String(input)] : []))
+/** The orders whose request ended in this way. A copy may wrap the id in a larger argument, so it is looked for at any depth. */
+export function ordersAnswered({ history, config }: OrderSagaView, wanted: 'ok' | 'fail'): string[] {
+  const requests = pairOperations(history).flatMap(({ status, input }) =>
+    status === wanted ? JSON.stringify(input ?? null) : [],
+  )
+  return config.orders.filter((id) => requests.some((request) => request.includes(JSON.stringify(id))))
+}
 
 /** An acknowledged order counts even if no service has a record of it. */
 const unsettled = (view: OrderSagaView) =>
