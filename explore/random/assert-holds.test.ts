@@ -125,3 +125,12 @@ test('a finallyHolds that an ordinary run violates is shown by a run that goes o
   expect(run.view.inFlight).toEqual([])
   expect(() => assertHolds(run.prefix(run.length - 1), unblocked)).not.toThrow()
 })
+
+test.each([
+  ['coordinator-lost', true],
+  ['willing', false],
+])('runs of %s that are too short to end are judged by their continuation', (config, isViolated) => {
+  const unblocked = properties.find(({ name }) => name === 'every participant that voted yes learns the decision')!
+  const property = fc.property(schedules(twoPhaseCommit, { config, depth: 2 }), (run) => assertHolds(run, unblocked))
+  expect(fc.check(property, { seed: 1, numRuns: 500 }).failed).toBe(isViolated)
+})

@@ -11,7 +11,7 @@ import { Judge } from '../judging/judge.js'
 import { explain } from '../judging/recorded.js'
 import { continueStall, endsInStall, listedStall, stallTrace } from '../liveness/progress/index.js'
 import {
-  DEPTH_DEFAULT,
+  generatedDepthOf,
   knownProtocol,
   type RunView,
   SCHEDULE_OPTIONS,
@@ -72,12 +72,16 @@ function assertOneHolds(run: Run, known: AnyProperty): void {
   throw new Violation(`\n${renderTrace(trace, RENDERING)}`, step)
 }
 
-/** A run that ends with work left has not been judged. As in `check`, it must still be able to finish with the property true. */
+/**
+ * A `finally` is judged only in a quiescent state, so a run that ends with work left says nothing about it. As in `check`, such
+ * a run is continued without further faults, and must be able to reach an end in which the property holds.
+ */
 function assertCanFinish(run: Run, property: AnyProperty, judge: Judge): void {
   if (!endsInStall(run, property, judge)) return
-  // An ordinary run can show such a violation whole. Failing here would shrink that run to a prefix which hides its end.
   const { run: continued, endsViolated } = continueStall(listedStall(run, property), property)
-  if (endsViolated && continued.length <= DEPTH_DEFAULT) {
+  // If a generated run could reach the violating end by itself, the failure is left to such a run. Otherwise fast-check would
+  // shrink every counterexample to a prefix that stops before the violation.
+  if (endsViolated && continued.length <= generatedDepthOf(run.system)) {
     const withinBounds = replayEnabled(run.system, continued.schedule())
     if (judge.failsAt(withinBounds, property) !== undefined) return
   }
