@@ -24,7 +24,10 @@ interface KnownViolation {
 export interface ViolationMatches {
   /** Present if the checks were chosen because they violate this property, and not because they mention the words. */
   readonly property?: string
-  /** Set if that property is only the level that the words stand for, so that the checks may show another anomaly. */
+  /**
+   * Set if the query is an alias of the level `property`, or an anomaly that it forbids. The checks violate that level, but
+   * need not show that anomaly.
+   */
   readonly isImplied?: true
   /** The arguments of `check`, for at most one violation of each protocol. The best match is first. */
   readonly checks: readonly (readonly string[])[]

@@ -1,4 +1,4 @@
-/** Variants of two-phase commit whose responses or crashes contradict a commit, each beside a correct one. No lemma is checked. */
+/** Buggy variants of two-phase commit, and correct ones that differ from them in one detail. Their suites have no lemmas. */
 import { suite, vocabularyOf } from 'faultline'
 import { twoPhaseCommit } from 'faultline/models/two-phase-commit'
 import { propertiesOf } from 'faultline/properties'
@@ -43,7 +43,10 @@ const responses = propertiesOf(twoPhaseCommit, 'the client is told what the part
 export const repeatsDecision = suite(presuming('repeats-decision', 'logged'), responses)
 export const presumesAbort = suite(presuming('presumes-abort', 'abort'), responses)
 
-/** The decision is not logged, which is safe only while the vote is. */
+/**
+ * A participant does not log its decision. That is safe if its vote stays on disk, because it then asks again after a crash.
+ * If the vote is erased, the crash loses the commit.
+ */
 const unlogged = (name: string, erasesVote: boolean) =>
   variant(twoPhaseCommit, name, {
     participant: {
@@ -57,3 +60,9 @@ const unlogged = (name: string, erasesVote: boolean) =>
   })
 export const keepsVote = suite(unlogged('keeps-vote', false), contract)
 export const erasesVote = suite(unlogged('erases-vote', true), contract)
+
+/** The coordinator never aborts for a missing vote. That 'every participant aborts' is only a lemma must not let it pass. */
+export const neverTimesOut = suite(
+  variant(twoPhaseCommit, 'never-times-out', { coordinator: { timeout: { votes: (state) => next(state) } } }),
+  propertiesOf(twoPhaseCommit).filter(({ lemma }) => !lemma),
+)

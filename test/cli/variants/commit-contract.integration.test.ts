@@ -1,9 +1,9 @@
-/** The contract of two-phase commit catches a contradicted commit without the help of any lemma. */
+/** The contract of two-phase commit must catch these bugs by itself, because a variant's author can waive every lemma. */
 import { expect, test } from 'vitest'
 import { model, quickly } from '../run.js'
 
-const exhaustOf = (name: string) =>
-  quickly(['exhaust', `${model('commit-outcomes.ts')}/${name}`, '--config', 'sole-participant', '--workers', '1'])
+const exhaustOf = (name: string, config = 'sole-participant') =>
+  quickly(['exhaust', `${model('commit-outcomes.ts')}/${name}`, '--config', config, '--workers', '1'])
 
 test.each([
   ['failsAll', 'Every request failed'],
@@ -19,4 +19,11 @@ test.each(['refusesSecond', 'repeatsDecision', 'keepsVote'])('%s keeps it', asyn
   const { code, stdout } = await exhaustOf(name)
   expect(stdout).toContain('Proved for this scope')
   expect(code).toBe(0)
+})
+
+// With a sole participant there are two clients, and the second request repairs the loss of a message.
+test('a coordinator that waits for a lost vote forever violates it', async () => {
+  const { code, stdout } = await exhaustOf('neverTimesOut', 'willing')
+  expect(stdout).toContain('never gets a response')
+  expect(code).toBe(1)
 })
