@@ -24,6 +24,6 @@ test.each(['refusesSecond', 'repeatsDecision', 'keepsVote'])('%s keeps it', asyn
 // With a sole participant there are two clients, and the second request repairs the loss of a message.
 test('a coordinator that waits for a lost vote forever violates it', async () => {
   const { code, stdout } = await exhaustOf('neverTimesOut', 'willing')
-  expect(stdout).toContain('never gets a response')
+  expect(stdout).toMatch(/✗ every client gets a response +finally/)
   expect(code).toBe(1)
 })
