@@ -1,5 +1,5 @@
 /** Typed access to the properties of shipped protocols, for use in a user's own suite. */
-import { type AnyProtocol, canonicalText, toJson, unknownNameError, type ViewOf } from '../kernel/index.js'
+import { type AnyProtocol, unknownNameError, type ViewOf } from '../kernel/index.js'
 import type { AnyProperty, Property } from './kinds/property-types.js'
 import { suitesAround } from './shipped-suites.js'
 
@@ -25,24 +25,15 @@ export function propertiesOf<P extends { readonly name: string }>(
   return (names.length === 0 ? known : names).map((name) => {
     const property = shipped.properties[known.indexOf(name)] ?? shipped.properties.find(({ title }) => title === name)
     if (property === undefined) throw unknownNameError('propertiesOf', `a property of ${protocol.name}`, name, known)
-    const detached = detachConfigNames(property, shipped.protocol)
+    const detached = detachConfigNames(property)
     return (names.length === 0 ? { ...detached, isOptional: true } : detached) as unknown as Property<ViewOf<P>>
   })
 }
 
-/** Turns configuration names into conditions, because a derived protocol may have other configurations. */
-function detachConfigNames(property: AnyProperty, { definition }: AnyProtocol): AnyProperty {
-  const { only, refuted, ...rest } = property
-  const textOf = (config: unknown): string => canonicalText(toJson(config))
-  const nameOf = (config: object): string | undefined =>
-    Object.keys(definition.configs).find((name) => textOf(definition.configs[name]) === textOf(config))
-  const appliesTo = (config: object): boolean => {
-    const name = nameOf(config)
-    return name === undefined || only!.includes(name)
-  }
-  const refutedBecause = (config: object): string | null | undefined => {
-    const name = nameOf(config)
-    return name === undefined ? null : refuted![name]
-  }
-  return { ...(only && { appliesTo }), ...(refuted && { refutedBecause }), ...rest }
+/**
+ * The conditions of a shipped property are functions, from which its suite has derived lists of names. Those are dropped,
+ * because a derived protocol may have other configurations.
+ */
+function detachConfigNames({ only: _only, refuted: _refuted, ...rest }: AnyProperty): AnyProperty {
+  return rest
 }

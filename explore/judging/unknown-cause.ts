@@ -7,9 +7,18 @@
  * - `interrupted`: a time or memory limit, a signal or an error stopped the check.
  * - `bail`: the check stopped at the violation of another property, as requested.
  * - `skipped`: another configuration violates the contract, which ended the check of the suite.
+ * - `unlisted`: the property is violated in a configuration without a name, and its options list only names.
  * - `undecided`: a checker or search gave up, or was not run.
  */
-export type UnknownCause = 'vacuous' | 'limit' | 'no-progress' | 'interrupted' | 'bail' | 'skipped' | 'undecided'
+export type UnknownCause =
+  | 'vacuous'
+  | 'limit'
+  | 'no-progress'
+  | 'interrupted'
+  | 'bail'
+  | 'skipped'
+  | 'unlisted'
+  | 'undecided'
 
 export interface UnknownVerdict {
   readonly verdict: 'unknown'

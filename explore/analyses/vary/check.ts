@@ -6,7 +6,7 @@ import { withDefaultSettings } from '../../../kernel/base/index.js'
 import type { DiagnosticReport } from '../../../kernel/guards/index.js'
 import { ModelError } from '../../../kernel/index.js'
 import { type AnyProperty, isLiveness, propertiesFor } from '../../../properties/index.js'
-import { type Expectation, expectationIn, requiredOutcome } from '../../../properties/internal.js'
+import { type Expectation, expectationIn, requiredOutcome, silentLists } from '../../../properties/internal.js'
 import { describeModelError } from '../../../traces/index.js'
 import type { Activity } from '../../judging/coverage/activity.js'
 import type { PropertyVerdict } from '../../judging/results.js'
@@ -173,6 +173,10 @@ export class ScenarioChecker {
     const { suite, properties, pins } = this.space
     return propertiesFor(suite, config)
       .filter((property) => properties.includes(property) && !isLiveness(property))
-      .map((property) => [property, requiredOutcome(expectationIn(suite, property, config, pins.faults))])
+      .map((property) => {
+        const expected = expectationIn(suite, property, config, pins.faults)
+        // A violation that a list of names cannot speak of fails no scenario. The tally makes it `unknown`.
+        return [property, silentLists(expected).length > 0 ? null : requiredOutcome(expected)]
+      })
   }
 }

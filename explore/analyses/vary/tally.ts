@@ -5,6 +5,7 @@ import { isLiveness, isReachability } from '../../../kernel/base/property-kinds/
 import { locationSuffix } from '../../../kernel/guards/index.js'
 import { findConstantTests } from '../../../kernel/user-code/source/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
+import { functionAdvice, listOptionsOf } from '../../../properties/internal.js'
 import { traceProperty } from '../../../traces/index.js'
 import type { PropertyVerdict } from '../../judging/results.js'
 import { hasFailed, isUnexpected, type ScenarioResult } from './check.js'
@@ -174,14 +175,16 @@ function tallyProperty(
     return conclude('unknown', `violated with config ${config}, which only an inherited expectation excuses; ${advice}`)
   }
   // A `refuted` function that returns null allows a violation on purpose. A list of names merely cannot cover it.
-  if (tally.undeclared > 0 && property.refutedBecause === undefined) {
+  const lists = listOptionsOf(property)
+  if (tally.undeclared > 0 && lists.length > 0) {
     const config = JSON.stringify(withOutcome('undeclared')[0]!.scenario.config)
-    const advice = 'write `only` and `refuted` as functions of the configuration'
-    return conclude('unknown', `violated with config ${config}, which has no expectation; ${advice}`)
+    return conclude('unknown', `violated with config ${config}, but ${functionAdvice(lists)}`)
   }
   // Scenarios that test the property make up for a vacuous one, but not for a state that could not be judged.
   const doubtful = found.find(
-    ({ cause, expected }) => expected === 'holds' && (cause === 'undecided' || cause === 'no-progress'),
+    ({ cause, expected }) =>
+      (expected === 'holds' || (expected === null && lists.length > 0)) &&
+      (cause === 'undecided' || cause === 'no-progress'),
   )
   if (doubtful !== undefined)
     return conclude('unknown', `${doubtful.reason}, with config ${JSON.stringify(doubtful.scenario.config)}`)

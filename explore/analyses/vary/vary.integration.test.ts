@@ -64,7 +64,7 @@ describe('the verdict', () => {
   test.each([
     ['every scenario is rejected', models.rejecting, {}, { rejected: 40 }, /rejected every scenario/],
     ['every scenario is vacuous', models.idle, {}, { vacuous: 40 }, /vacuous/],
-    ['a list of names cannot cover a violation', models.byName, {}, { failed: 0 }, /has no expectation/],
+    ['a list of names cannot cover a violation', models.byName, {}, { failed: 0 }, /lists? only named configurations/],
     [
       'only expected violations were seen',
       models.derived,

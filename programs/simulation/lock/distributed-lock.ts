@@ -166,7 +166,7 @@ export function distributedLock(options: DistributedLockOptions): Suite {
       return methods.filter((method) => method !== 'token')
     },
   })
-  const properties = lockProperties(settings, configs)
+  const properties = lockProperties(settings)
   markShipped(protocol, ...properties.map(predicateOf))
   return suiteMadeBy(distributedLock, protocol as never, properties as never)
 }

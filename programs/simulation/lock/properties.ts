@@ -150,15 +150,12 @@ const OUTLIVED =
   'known limit: a holder that is paused, or whose reply is late, outlives its lease, and another process then holds the lock too. ' +
   'No lease prevents that, so let the resource check a fencing token'
 
-export function lockProperties(
-  settings: LockSettings,
-  configs: { readonly [name: string]: LockConfig },
-): Property<AnyView>[] {
+export function lockProperties(settings: LockSettings): Property<AnyView>[] {
   const { limit, leaseMs, renews, hasToken } = settings
   const rules = new LockRules(settings)
   const pauses = new PauseRules(settings)
   const where = (matches: (config: LockConfig) => boolean) => ({
-    only: Object.keys(configs).filter((name) => matches(configs[name]!)),
+    only: (config: unknown): boolean => matches(config as LockConfig),
   })
   const when = (time: LockConfig['time']) => where((config) => config.time === time)
   const orAfterPause = (rule: 'excess' | 'misorderedToken' | 'leak') => (view: AnyView) =>
@@ -193,7 +190,7 @@ export function lockProperties(
     sometimes<AnyView>(
       'the lock is released',
       (view) => processesOf(view).some(({ status }) => status === 'released'),
-      { only: ['releasing'] },
+      where(({ releases, isAlone = false }) => releases > 1 && !isAlone),
     ),
     leaseMs !== undefined &&
       sometimes<AnyView>('known limit: a late holder outlives its lease', isOutlived, when('paused')),

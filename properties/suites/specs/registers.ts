@@ -53,7 +53,10 @@ const readsB: Property<TesterView> = sometimes(
 export const singleCopyRegisterSuite = suite(singleCopyRegister, [
   always<ViewOf<typeof singleCopyRegister>>(atomic.name, isLinearizable, {
     explain,
-    refuted: { 'two-copies': 'writes to one server are never replicated to the other' },
+    refuted: ({ servers, clients }) => {
+      if (servers === 1) return undefined
+      return servers === 2 && clients === 2 ? 'writes to one server are never replicated to the other' : null
+    },
   }),
   readsA,
   readsB,
