@@ -1,5 +1,5 @@
 /** Typed access to the properties of shipped protocols, for use in a user's own suite. */
-import { type AnyProtocol, unknownNameError, type ViewOf } from '../kernel/index.js'
+import { unknownNameError, type ViewOf } from '../kernel/index.js'
 import type { AnyProperty, Property } from './kinds/property-types.js'
 import { suitesAround } from './shipped-suites.js'
 
