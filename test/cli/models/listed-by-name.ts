@@ -1,4 +1,4 @@
-/** Suites that list their expected violations by the names that two-phase commit's configurations once had. */
+/** Suites that list their expected violations by the names of some of two-phase commit's configurations. */
 import { always, suite, type ViewOf, vocabularyOf } from 'faultline'
 import { twoPhaseCommit } from 'faultline/models/two-phase-commit'
 
@@ -7,7 +7,7 @@ const neverAborts = (...configs: string[]) =>
     refuted: Object.fromEntries(configs.map((name) => [name, 'a vote can time out'])),
   })
 
-export const released = suite(twoPhaseCommit, [
+export const incomplete = suite(twoPhaseCommit, [
   neverAborts('willing', 'one-unwilling', 'three-willing', 'coordinator-lost', 'two-unwilling'),
 ])
 export const unaware = suite(twoPhaseCommit, [neverAborts()])

@@ -5,7 +5,6 @@ import { expect, test } from 'vitest'
 import { catalogue } from '../../../properties/index.js'
 import { bugsCaughtAnyway } from '../../../properties/kinds/expectation.js'
 import type { TargetOutput } from '../../../runner/check/result.js'
-import { readSnapshot, unpack } from '../../compatibility/calls.js'
 import { oneIn, splitCases } from '../../long-cases.js'
 import { flowed } from '../../traces/flowed.js'
 import { REPOSITORY, tool } from '../docs-project.js'
@@ -140,13 +139,6 @@ test('new fields and another layout are not the edit that a report names', async
   )
   const explained = await quickly(`explain ${/explain (\S+)/.exec(stdout)![1]} --json`, { cwd })
   expect(JSON.parse(explained.stdout).suspects[0]).toMatchObject({ line, step: 3, isEdit: true })
-})
-
-test('a copy of release 795cd54 still leaves a violation undeclared', async () => {
-  const cwd = join(unpack(folder(), readSnapshot('795cd54').files), 'copy')
-  const { code, stdout } = await quickly('check . --config general --property writes-follow-reads --expected', { cwd })
-  expect(stdout).toContain('No expectation, so not counted')
-  expect(code).toBe(0)
 })
 
 splitCases([...FLAGSHIPS, 'raft-combined'], isSmall, (cases) => {

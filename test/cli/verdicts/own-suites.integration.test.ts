@@ -15,7 +15,7 @@ const sink = role({ init: () => State(), receive: { add: (state) => next(state.s
 const configs = { calm: { duplication: 0 }, noisy: { duplication: 1 } }
 const counter = protocol({
   name: 'counter', roles: { source, sink }, cluster: () => ({ source: 1, sink: 1 }), workload: () => [],
-  configs, addedConfigs: { noisy: configs.noisy }, faults: (config) => config,
+  configs, faults: (config) => config,
 })
 export const checks = suite(counter, [
   always('bounded', ({ nodes }) => nodes.sink[0].n <= ${limit}, ${options}),
@@ -40,7 +40,7 @@ describe('expectation', () => {
     [expecting('noisy', 'may-be-violated'), 3, 0],
     [expecting('calm', 'may-be-violated'), 2, 1],
     ['{ expectation: () => undefined }', 2, 1],
-    ['{ refuted: () => null }', 2, 0],
+    ['{ refuted: () => null }', 2, 1],
     [expecting('noisy', 'maybe'), 2, 254],
     [expecting('nosy', 'violated'), 2, 254],
     ['{ expectation: () => null }', 2, 254],
@@ -50,7 +50,7 @@ describe('expectation', () => {
 
   test.each([
     [expecting('noisy', 'may-be-violated'), 2, null, 'Unknown: counter (noisy)'],
-    ['{ refuted: () => null }', 0, true, "not counted: 'vacuous' is unknown"],
+    ['{ refuted: () => null }', 2, null, 'Unknown: counter (noisy)'],
   ])('an unknown verdict with %s exits with %i', async (options, code, asExpected, text) => {
     const vacuous = `always('vacuous', ({ nodes }) => nodes.source[0].n === 0, ${options}`
     const cwd = project({ options: `{}), ${vacuous}`, limit: 3 })
@@ -98,13 +98,13 @@ test('a stored run is judged against the properties that must hold', async () =>
 })
 
 test.each([
-  ['violated', 1],
-  ['may-be-violated', 1],
-])('an exception in a property that is %s is shown', async (type, code) => {
-  const ended = await quickly(CHECK, {
-    cwd: project({ options: expecting('noisy', type), limit: '2 || nodes.sink[1].n' as never }),
-  })
-  expect(ended).toMatchObject({ code, stdout: expect.stringContaining('the property threw') })
+  expecting('noisy', 'violated'),
+  expecting('noisy', 'may-be-violated'),
+  "{ refuted: { noisy: 'known' } }",
+  '{ refuted: () => null }',
+])('an exception in a property is a failure, in spite of %s', async (options) => {
+  const ended = await quickly(CHECK, { cwd: project({ options, limit: '2 || nodes.sink[1].n' as never }) })
+  expect(ended).toMatchObject({ code: 1, stdout: expect.stringContaining('the property threw') })
 })
 
 test('the saved failure of a property that throws is kept, although a violation is permitted', async () => {
@@ -140,15 +140,15 @@ export const checks = suite(walk, [sometimes('starts', ({ nodes }) => nodes.walk
 })
 
 test.each([
-  ['expectation', expecting('noisy', 'violated'), 254],
-  ['refuted', "{ refuted: { noisy: 'known' } }", 0],
-])('a planted bug that a known violation catches is reported, with %s', async (_, options, code) => {
+  ['expectation', expecting('noisy', 'violated')],
+  ['refuted', "{ refuted: { noisy: 'known' } }"],
+])('a planted bug that a known violation catches is refused, with %s', async (_, options) => {
   const bug =
     "{ variant: vocabulary().variant(counter, 'same', { sink: { durable: ['n'] } }), caughtBy: 'bounded', config: 'noisy' }"
   const file = fileWith(source({ options }).replace(/\]\)\n$/, `], { variants: [${bug}] })`), 'model.ts')
   const ended = await quickly(`check ${file} --expected --quick`)
   expect(ended.stdout + ended.stderr).toContain("'bounded' cannot show the planted bug same")
-  expect(ended.code).toBe(code)
+  expect(ended.code).toBe(254)
 })
 
 test.each([
@@ -196,19 +196,13 @@ export const checks = machineSuite(walk, [sometimes('starts', ({ n }) => n === 1
   expect(ended).toMatchObject({ code: 1, stdout: expect.stringContaining('VIOLATED: assertions hold') })
 })
 
-test.each([
-  ["{ expectation: () => ({ type: 'holds' }) }", 254],
-  ['{}', 0],
-])('a planted bug that only an exception catches is reported, with %s', async (options, exitCode) => {
+test('a planted bug that only an exception catches is refused', async () => {
   const patch = "{ sink: { receive: { add: (state) => next(state.set('n', 9)) } } }"
   const bug = `{ variant: vocabulary().variant(counter, 'high', ${patch}), caughtBy: 'bounded' }`
-  const text = source({ limit: '3 || nodes.sink[1].n' as never, options }).replace(
-    /\]\)\n$/,
-    `], { variants: [${bug}] })`,
-  )
+  const text = source({ limit: '3 || nodes.sink[1].n' as never }).replace(/\]\)\n$/, `], { variants: [${bug}] })`)
   const { stderr, code } = await quickly(`check ${fileWith(text, 'model.ts')} --expected --quick`)
   expect(stderr).toContain("'bounded' catches the planted bug counter/high only by an exception")
-  expect(code).toBe(exitCode)
+  expect(code).toBe(254)
 })
 
 test('a known violation gets a trace only if one is asked for', async () => {

@@ -84,20 +84,13 @@ test('runs with late messages find a write-back that is too short, and --path re
 describe('a suite that lists its expected violations by name', () => {
   const file = model('listed-by-name.ts')
 
-  test('has no expectation in a configuration that was added later', async () => {
-    const { code, stdout } = await check(`${file}/released`, '--expected --runs 100 --states 0')
-    expect(code).toBe(0)
-    expect(stdout).toMatch(
-      /· general +violated, with no expectation: 'never aborts'|· general\n +violated, with no expectation/,
-    )
-    expect(oneLine(stdout)).toMatch(/No expectation, so not counted: .*two-phase-commit \(general\) and/)
-    expect(stdout).toContain('Passed, with 5 expected violations, where the suite has an expectation.')
-    expect(stdout).toMatch(
-      /^Next +see a violation with no expectation: faultline check \S+ --config sole-participant$/m,
-    )
+  test('expects the property to hold in a configuration that the list leaves out', async () => {
+    const { code, stdout } = await check(`${file}/incomplete`, '--expected --runs 100 --states 0')
+    expect(code).toBe(1)
+    expect(oneLine(stdout)).toMatch(/Failed: two-phase-commit \([\w-]+\).* 'never aborts'/)
   })
 
-  test('still expects the property to hold in its own configuration of that name', async () => {
+  test('expects the property to hold in its own configuration of that name', async () => {
     const { code, stdout } = await check(`${file}/own`, '--expected --runs 100 --states 0')
     expect(code).toBe(1)
     expect(stdout).toContain("Failed: own (general) violates 'never aborts'.")
