@@ -5,7 +5,7 @@ import { isLiveness, isReachability } from '../../../kernel/base/property-kinds/
 import { locationSuffix } from '../../../kernel/guards/index.js'
 import { findConstantTests } from '../../../kernel/user-code/source/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
-import { functionAdvice, listOptionsOf } from '../../../properties/internal.js'
+import { functionAdvice, listOptionsOf } from '../../../properties/kinds/name-lists/index.js'
 import { traceProperty } from '../../../traces/index.js'
 import type { PropertyVerdict } from '../../judging/results.js'
 import { hasFailed, isUnexpected, type ScenarioResult } from './check.js'

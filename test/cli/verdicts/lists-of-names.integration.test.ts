@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { catalogue } from '../../../properties/index.js'
-import { listOptionsOf } from '../../../properties/internal.js'
+import { listOptionsOf } from '../../../properties/kinds/name-lists/index.js'
 import { faultline, folder } from '../run.js'
 
 /** The sink counts every message, so the property holds unless more than two are sent. */
