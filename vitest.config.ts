@@ -2,12 +2,14 @@ import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { defineConfig } from 'vitest/config'
 import { boundImports } from './test/bound-imports.js'
+import { slowestFilesReporter } from './test/slowest-files.js'
 import { isThorough } from './test/thorough.js'
 import { V8_FLAGS } from './test/v8-flags.js'
 import { GroupSequencer, groupedForks } from './test/worker-groups.js'
 
 const at = (path: string) => fileURLToPath(new URL(path, import.meta.url))
 const paths: Record<string, [string]> = JSON.parse(readFileSync(at('tsconfig.json'), 'utf8')).compilerOptions.paths
+const slowestFiles = Number(process.env.FAULTLINE_SLOWEST_FILES ?? 0)
 
 export default defineConfig({
   plugins: [boundImports],
@@ -29,6 +31,7 @@ export default defineConfig({
     isolate: false,
     pool: groupedForks,
     sequence: { sequencer: GroupSequencer },
+    ...(slowestFiles > 0 && { reporters: ['default', slowestFilesReporter(slowestFiles)] }),
     globalSetup: ['test/global-setup.ts'],
     setupFiles: ['test/setup.ts'],
     // On a busy machine, any command may become long enough to log its progress.
