@@ -1,3 +1,4 @@
+/** The list that ends a run of CI. */
 import { expect, test } from 'vitest'
 import { slowestFilesText } from './slowest-files.js'
 
