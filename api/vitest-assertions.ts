@@ -2,7 +2,7 @@
 
 import { relative } from 'node:path'
 import { expect } from 'vitest'
-import { maskError, maskText } from '../kernel/base/secrets/index.js'
+import { escapePattern, maskError, maskText } from '../kernel/base/secrets/index.js'
 import { declarationOf } from '../kernel/guards/index.js'
 import { isAssertionsProperty } from '../properties/internal.js'
 import { codeOfTrace } from '../runner/causes/index.js'
@@ -182,7 +182,7 @@ async function checkCommandOn({ name, suite, reference: { file } }: Target, word
 function rerunTestCommand(): string {
   const { testPath = '', currentTestName = '' } = expect.getState()
   // Vitest 5 matches names with ' > ' between their parts, earlier versions with a space.
-  const pattern = currentTestName.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&').replaceAll(' > ', '( >)? ')
+  const pattern = escapePattern(currentTestName).replaceAll(' > ', '( >)? ')
   const command = shellCommand(['npx', 'vitest', 'run', relative('.', testPath), '-t', pattern])
   return `${command}\n(\`npx faultline check\` finds suites that a file exports: move this one to a file of its own, or name that with testSuite(suite, { file }))`
 }

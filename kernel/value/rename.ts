@@ -1,4 +1,5 @@
 /** Renames interchangeable nodes or values in a state, a message or a result. */
+
 import {
   type Map as ImmutableMap,
   type Set as ImmutableSet,
@@ -9,6 +10,7 @@ import {
   type List,
   Map,
 } from 'immutable'
+import { escapePattern } from '../base/secrets/index.js'
 import { mapFields } from './digest.js'
 
 export type Rename = (value: unknown) => unknown
@@ -22,7 +24,7 @@ export function createRename(names: ReadonlyMap<string, string>): Rename {
   if (changed.length === 0) return (value) => value
   // Match whole words only, so that `server1` does not match in `server12`.
   const words = new RegExp(
-    `(?<![\\p{L}\\p{N}_])(?:${changed.map(([from]) => escapeRegExp(from)).join('|')})(?![\\p{L}\\p{N}_])`,
+    `(?<![\\p{L}\\p{N}_])(?:${changed.map(([from]) => escapePattern(from)).join('|')})(?![\\p{L}\\p{N}_])`,
     'gu',
   )
   const texts = new globalThis.Map<string, string>()
@@ -47,5 +49,3 @@ export function createRename(names: ReadonlyMap<string, string>): Rename {
   }
   return rename
 }
-
-const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')

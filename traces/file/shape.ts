@@ -1,7 +1,6 @@
 /** Validates a trace against its JSON Schema and translates Ajv's errors into our messages. */
 import { Ajv2020, type ErrorObject, type ValidateFunction } from 'ajv/dist/2020.js'
-import { closest, distance } from 'fastest-levenshtein'
-import { getOrInsert } from '../../kernel/base/index.js'
+import { getOrInsert, nearestName } from '../../kernel/base/index.js'
 import machineSchema from '../machine-trace.schema.json' with { type: 'json' }
 import schema from '../trace.schema.json' with { type: 'json' }
 import { briefJson, type FileProblem, formatJsonPath, type JsonPath } from './location.js'
@@ -90,9 +89,8 @@ function kindsOf(branch: { properties: { type: { const?: string; enum?: string[]
 }
 
 function didYouMean(got: string, known: readonly string[]): string {
-  if (known.length === 0) return ''
-  const best = closest(got, known)
-  return distance(got, best) <= Math.max(1, got.length / 3) ? ` — did you mean "${best}"?` : ''
+  const nearest = nearestName(got, known)
+  return nearest === undefined ? '' : ` — did you mean "${nearest}"?`
 }
 
 function oneOf(values: readonly string[]): string {
