@@ -10,6 +10,7 @@ export const LAZY = [
   'ajv/dist/2020.js',
   'codemirror-lang-hcl',
   'jsonc-parser',
+  'papaparse',
   'string-width',
 ]
 /** CommonJS packages, which `import` would first scan for export names. Both ways yield the same objects. */
@@ -59,7 +60,7 @@ export function writeProxies(outdir) {
 /** Forwards the functions and classes of a package, with their static functions. */
 export function lazyExports(exported) {
   const functionsOf = (owner) => Object.keys(owner).filter((name) => typeof owner[name] === 'function')
-  return functionsOf(exported).flatMap((name) => [
+  const forwarders = functionsOf(exported).flatMap((name) => [
     `export ${name === 'default' ? 'default function' : `function ${name}`}(...args) {
   const target = load().${name}
   return new.target ? new target(...args) : target(...args)
@@ -68,6 +69,8 @@ export function lazyExports(exported) {
       (member) => `${name}.${member} = (...args) => load().${name}.${member}(...args)`,
     ),
   ])
+  // Node offers some CommonJS packages only as a default export.
+  return 'default' in exported ? forwarders : [...forwarders, `export default { ${functionsOf(exported).join(', ')} }`]
 }
 
 function eagerExports(exported) {

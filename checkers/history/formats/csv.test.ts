@@ -37,6 +37,9 @@ describe('tables with one event per row', () => {
     ['unused columns', events.replace(/^/gm, 'x,').replace(/\nx,$/, '\n')],
     ['empty rows and columns', events.replaceAll('\n', ',,\n\n,,,,\n')],
     ['blanks around cells', events.replaceAll(',', ' , ')],
+    ['blanks around quotes', events.replace(/[^,\n]+/g, ' "$&" ')],
+    ['mixed line endings', events.replace(/3\n/g, '3\r\n')],
+    ['rows without their last empty cell', events.replace('read,\n', 'read\n')],
     ['integers as pandas writes them', events.replace(/\b\d\b/g, '$&.0')],
   ])('are read with %s', (_, text) => {
     expect(recogniseFormat(text)).toBe('csv')
@@ -52,7 +55,7 @@ describe('tables with one event per row', () => {
   test('keep ambiguous cells as strings, and parse numbers, booleans and JSON', () => {
     const value = (cell: string) =>
       readHistory(rows('process,type,f,key,value', `0,invoke,write,k,${cell}`)).history[0]!.value
-    for (const text of ['1,234', '007', '1.50', '1e5', 'a "b"\n\nc', '9007199254740993', '[x', '-'])
+    for (const text of ['1,234', '007', '1.50', '1e5', 'a "b"\n\nc', '9007199254740993', '[x', '-', ' a , "b" , c '])
       expect(value(`"${text.replaceAll('"', '""')}"`)).toBe(text)
     expect(['2.5', '-3', 'TRUE', 'nil', '"[1, [null, ""x""]]"', '3.0E+00'].map(value)).toEqual([
       2.5,
@@ -124,6 +127,21 @@ test.each([
   ['an extra cell', events.replace('write,3', 'write,3,4'), 'h.csv:2:1: expected 4 cells, as in the header, got 5'],
   ['an unknown type', events.replace('invoke', 'call'), 'h.csv:2:3: expected the type of an event (invoke, ok, fail,'],
   ['an unclosed quote', events.replace('write', '"write'), 'expected the closing quote of a cell'],
+  [
+    'text after a closing quote',
+    events.replace('read,3', 'read,"3"4'),
+    'h.csv:5:1: expected quotes only around a cell',
+  ],
+  [
+    'stray quotes in two rows',
+    events.replaceAll('write,3', 'write,3"'),
+    'h.csv:2:1: expected quotes only around a cell',
+  ],
+  [
+    'an error below a cell of two lines',
+    events.replace('3', '"a\r\nb"').replace('1,ok', '1,no'),
+    'h.csv:6:3: expected',
+  ],
   ['a repeated column', events.replace('value', 'f'), 'h.csv:1:1: expected one column for f, got two'],
   ['no header', events.replace(/.*\n/, ''), 'h.csv:1:1: expected a header with the columns process, type, f and value'],
   ['nothing under the header', 'process,type,f,value\n', 'expected a history with events, got none'],
