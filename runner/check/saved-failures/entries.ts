@@ -9,6 +9,7 @@
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
+import { decodeFile } from '../../../checkers/history/bytes/index.js'
 import { canonicalText } from '../../../kernel/index.js'
 import { formatTrace, parseTraceOfAny, type Trace, TraceFileError } from '../../../traces/index.js'
 import { warn } from '../../platform/environment.js'
@@ -57,7 +58,7 @@ function entryNames(folder: string): string[] {
 /** A missing file causes no warning: a concurrent check may have removed it since it was listed. */
 function textOf(file: string): string | undefined {
   try {
-    return readFileSync(file, 'utf8')
+    return decodeFile(readFileSync(file), file)
   } catch (error) {
     if (!isMissing(error)) warn(`cannot read ${file}: ${(error as Error).message}`)
     return undefined
@@ -135,7 +136,7 @@ export function saveEntry(trace: Trace, name: string): string {
 
 function isSameFailure(file: string, trace: Trace): boolean {
   try {
-    return failureIdentity(parseTraceOfAny(readFileSync(file, 'utf8'), file)) === failureIdentity(trace)
+    return failureIdentity(parseTraceOfAny(decodeFile(readFileSync(file), file), file)) === failureIdentity(trace)
   } catch {
     return false // never overwrite a file that cannot be parsed
   }
