@@ -46,7 +46,7 @@ describe('formats', () => {
     expect(errorOf('what is this').message).toMatch(
       /expected a history in a known format \(.*jepsen-log, .*csv\), got "what is this" \(name it with --format\)$/,
     )
-    expect(errorOf('\u0001\u0000\u0002').message).toMatch(/, got a binary file$/)
+    expect(errorOf('\u007fELF\u0001\u0000\u0002').message).toMatch(/, got a binary file$/)
     expect(errorOf(' \n').message).toBe('h.log:1:1: expected a history, got an empty text')
   })
 

@@ -1,7 +1,7 @@
 /** Reads a history in any supported format. */
 
 import { checkOptionNames, nearestName } from '../../kernel/base/index.js'
-import { asUtf8 } from './bytes/encoding.js'
+import { asUtf8, previewText } from './bytes/encoding.js'
 import { HistoryError } from './error.js'
 import { awdit } from './formats/awdit.js'
 import { cobra, readCobra } from './formats/cobra.js'
@@ -80,11 +80,24 @@ function openSource(given: Source, named: HistoryFormat | undefined) {
   const format = named ?? recognise(head)
   if (format !== undefined && binary.includes(format)) return { head, source, format }
   const text = peek({ ...source, chunks: asUtf8(source.chunks, head, source.file) })
+  expectNewlines(text.head, source)
   return { ...text, format: named ?? recognise(text.head) }
 }
 
+/** Lines that end with a bare carriage return would be read as one, of which a comment could hide the rest. */
+function expectNewlines(head: Uint8Array, source: Source): void {
+  const firstLine = /^[^\r\n]*\r+(?=[^\r\n])/.exec(previewText(head))?.[0]
+  if (firstLine === undefined || head.includes(0)) return
+  throw new HistoryError({
+    place: sourceLocation(source, 1, firstLine.length),
+    expected: 'lines that end with LF or CRLF',
+    got: 'a carriage return alone',
+    hint: "convert them with tr '\\r' '\\n'",
+  })
+}
+
 function recognise(bytes: Uint8Array): HistoryFormat | undefined {
-  const head = new TextDecoder().decode(bytes)
+  const head = previewText(bytes)
   return historyFormats.find((format) => format.recognise(head, bytes))
 }
 
@@ -205,6 +218,6 @@ function isBlank(head: Uint8Array): boolean {
 }
 
 function previewOf(head: Uint8Array): string {
-  const text = new TextDecoder().decode(head.subarray(0, 256))
+  const text = previewText(head.subarray(0, 256))
   return JSON.stringify(text.trimStart().split('\n', 1)[0]!.trimEnd().slice(0, 60))
 }

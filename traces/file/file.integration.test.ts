@@ -94,10 +94,6 @@ describe('parseTrace of a damaged file', () => {
     expect(messageOf(`{"format": ${'{"a":'.repeat(500)}1${'}'.repeat(501)}`)).toContain('levels of nesting')
   })
 
-  it('reads a file with a byte order mark', () => {
-    expect(parseTrace(`\uFEFF${text}`, 'a.json')).toEqual(impatientParticipant)
-  })
-
   it('never throws anything but TraceFileError, whatever one value is replaced with', () => {
     const json: unknown = JSON.parse(text)
     const paths = leaves(json)

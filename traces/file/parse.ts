@@ -11,12 +11,11 @@ import { parseJson } from './syntax.js'
  * JSON, has another format or version, violates `trace.schema.json`, or refers to unknown messages, nodes or clients.
  */
 export function parseTrace(text: string, fileName: string): Trace {
-  const json = text.startsWith('\uFEFF') ? text.slice(1) : text
-  const value = parseJson(json, fileName)
+  const value = parseJson(text, fileName)
   // Each check relies on the previous one, so stop at the first that fails.
-  for (const findings of [formatFindings, versionFindings, shapeFindings]) reject(json, fileName, findings(value))
+  for (const findings of [formatFindings, versionFindings, shapeFindings]) reject(text, fileName, findings(value))
   const trace = value as Trace
-  reject(json, fileName, referenceFindings(trace))
+  reject(text, fileName, referenceFindings(trace))
   return trace
 }
 

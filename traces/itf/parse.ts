@@ -20,7 +20,7 @@ export type ItfState = { readonly [variable: string]: Itf }
 /** Whether a text is JSON that looks like ITF and is not one of our own formats. */
 export function isItfTrace(text: string): boolean {
   try {
-    const value = JSON.parse(withoutBom(text)) as Partial<ItfTrace & { format: string }> | null
+    const value = JSON.parse(text) as Partial<ItfTrace & { format: string }> | null
     return Array.isArray(value?.vars) && Array.isArray(value.states) && value.format === undefined
   } catch {
     return false
@@ -29,14 +29,11 @@ export function isItfTrace(text: string): boolean {
 
 /** Throws `TraceFileError` if the text is not JSON or violates the ITF specification. */
 export function parseItfTrace(text: string, fileName: string): ItfTrace {
-  const json = withoutBom(text)
-  const value = parseJson(json, fileName)
+  const value = parseJson(text, fileName)
   const findings = traceFindings(value)
-  if (findings.length > 0) throw new TraceFileError(fileName, locateProblems(json, findings))
+  if (findings.length > 0) throw new TraceFileError(fileName, locateProblems(text, findings))
   return value as ItfTrace
 }
-
-const withoutBom = (text: string): string => (text.startsWith('\uFEFF') ? text.slice(1) : text)
 
 /** Returns the problems of a supposed ITF trace; empty if it is valid. */
 export function traceFindings(value: unknown): FileProblem[] {

@@ -49,7 +49,7 @@ export interface MachineTraceStep {
 
 export function isMachineTrace(text: string): boolean {
   try {
-    const value = JSON.parse(text.startsWith('\uFEFF') ? text.slice(1) : text) as { readonly format?: unknown } | null
+    const value = JSON.parse(text) as { readonly format?: unknown } | null
     return value?.format === MACHINE_TRACE_FORMAT
   } catch {
     return false
@@ -58,11 +58,10 @@ export function isMachineTrace(text: string): boolean {
 
 /** Throws `TraceFileError` for another version, a schema violation, or a step without an action. */
 export function parseMachineTrace(text: string, fileName: string): MachineTraceFile {
-  const json = text.startsWith('\uFEFF') ? text.slice(1) : text
-  const value = parseJson(json, fileName)
+  const value = parseJson(text, fileName)
   for (const findings of [versionFindings, machineShapeFindings, stepFindings]) {
     const found = findings(value)
-    if (found.length > 0) throw new TraceFileError(fileName, locateProblems(json, found))
+    if (found.length > 0) throw new TraceFileError(fileName, locateProblems(text, found))
   }
   return value as MachineTraceFile
 }

@@ -3,6 +3,7 @@
 import type { Value } from '../../../kernel/base/index.js'
 import { HistoryError } from '../error.js'
 import { byteLocation } from '../source.js'
+import { previewText } from './encoding.js'
 
 export class BinaryCursor {
   at = 0
@@ -49,7 +50,7 @@ export class BinaryCursor {
   text(what: string): string {
     const length = this.count(`the length of ${what}`, 1)
     this.at += length
-    return new TextDecoder().decode(this.bytes.subarray(this.at - length, this.at))
+    return previewText(this.bytes.subarray(this.at - length, this.at))
   }
 
   unexpected(expected: string, got: string, at = this.at): HistoryError {

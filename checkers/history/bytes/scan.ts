@@ -3,9 +3,11 @@
  * objects. It never throws or guesses: unexpected input falls back to the format's text reader, which reports any
  * error.
  */
+
 import type { Value } from '../../../kernel/base/index.js'
 import { ABSENT, type EventTable } from '../table.js'
 import { digitsOf, Times } from '../time.js'
+import { decodeUtf8, previewText } from './encoding.js'
 import type { Notation } from './forms.js'
 import { NO_CODE, TokenCodes } from './tokens.js'
 
@@ -58,7 +60,6 @@ export class EventScanner {
   /** Equal names must always share a code. For values, sharing is best effort. */
   readonly #names = new TokenCodes()
   readonly #values = new TokenCodes()
-  readonly #decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true })
 
   constructor(
     readonly table: EventTable,
@@ -144,7 +145,7 @@ export class EventScanner {
     const known = this.#otherFields.codeOf(bytes, start, end)
     if (known !== NO_CODE) return known === 1
     const name = bytes.slice(start, end)
-    const isForeign = this.#isForeign(new TextDecoder().decode(name))
+    const isForeign = this.#isForeign(previewText(name))
     this.#otherFields.learn(name, isForeign ? 1 : 0)
     return isForeign
   }
@@ -218,7 +219,7 @@ export class EventScanner {
 
   #isValue(token: Uint8Array): boolean {
     try {
-      this.#parse(this.#decoder.decode(token), false)
+      this.#parse(decodeUtf8(token), false)
       return true
     } catch {
       return false
@@ -227,7 +228,7 @@ export class EventScanner {
 
   #newCode(token: Uint8Array, isName: boolean): number {
     try {
-      const value = this.#parse(this.#decoder.decode(token), isName)
+      const value = this.#parse(decodeUtf8(token), isName)
       return isName || typeof value !== 'string' ? this.table.codeOf(value) : this.table.fresh(value)
     } catch {
       return ABSENT

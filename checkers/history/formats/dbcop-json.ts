@@ -12,10 +12,11 @@
  */
 
 import { isList, showValue, type Value } from '../../../kernel/base/index.js'
+import { decodeUtf8 } from '../bytes/encoding.js'
 import { tooLong } from '../bytes/lines.js'
 import { HistoryError } from '../error.js'
 import type { HistoryFormat } from '../recorded.js'
-import { allBytes, decodeText, malformedError, type Source, sourceLocation, UNIT_BYTES_MAX } from '../source.js'
+import { allBytes, malformedError, type Source, sourceLocation, UNIT_BYTES_MAX } from '../source.js'
 import type { Access, RecordedTransactions } from '../transactions.js'
 import { DbcopTransactions } from './dbcop-transactions.js'
 import { duplicateKeyProblem, findDuplicateKeys } from './duplicate-keys.js'
@@ -34,7 +35,7 @@ export const dbcopJson: HistoryFormat = {
 }
 
 function read(source: Source): RecordedTransactions {
-  const text = decodeText(source, allBytes({ ...source, chunks: limitSize(source) }), 1)
+  const text = decodeUtf8(allBytes({ ...source, chunks: limitSize(source) }), source.file)
   const lines = transactionLines(text)
   const transactions = new DbcopTransactions('dbcop-json', source)
   for (const [session, given] of parseSessions(source, text).entries()) {

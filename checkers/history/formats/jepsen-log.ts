@@ -43,7 +43,7 @@ export const jepsenLog: HistoryFormat = {
   name: 'jepsen-log',
   description: "Jepsen's jepsen.log and history.txt: INFO  jepsen.util - 2 :invoke :write 4",
   recognise: (head) => {
-    const first = head.replace(/^\uFEFF/, '').trimStart()
+    const first = head.trimStart()
     return (
       /^(?:\d+|:[\w-]+)[ \t]+:(?:invoke|ok|fail|info)[ \t]+:/.test(first) ||
       (logged.test(first) && /jepsen/.test(first))

@@ -14,6 +14,7 @@
  */
 
 import type { Value } from '../../../kernel/base/index.js'
+import { previewText } from '../bytes/encoding.js'
 import { eachForm, formOf } from '../bytes/forms.js'
 import { EventScanner } from '../bytes/scan.js'
 import { EdnError, parseEdn } from '../edn.js'
@@ -52,7 +53,7 @@ export function readEdn(
   defaultsOf: (collector: Collector) => FormatDefaults | undefined = () => undefined,
 ): RecordedHistory {
   const { head, source } = peek(given)
-  const hasKeysMark = new TextDecoder().decode(head.subarray(0, 2 * KEYS_MARK.length)).includes(KEYS_MARK)
+  const hasKeysMark = previewText(head.subarray(0, 2 * KEYS_MARK.length)).includes(KEYS_MARK)
   const collector = new Collector(format, source, options.specification)
   const { table } = collector
   const values = new EdnValues()

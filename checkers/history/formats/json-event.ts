@@ -1,6 +1,7 @@
 /** Validates and converts JSON events. The semantics are the same for lines, arrays and all other layouts. */
 
 import { type EventType, type HistoryEvent, isList, showValue, type Value } from '../../../kernel/base/index.js'
+import { lineOf } from '../bytes/lines.js'
 import { EventScanner } from '../bytes/scan.js'
 import type { Collector, FormatDefaults } from '../recorded.js'
 import { malformedError, type Source, type SourceLine } from '../source.js'
@@ -76,7 +77,7 @@ export class JsonEvents {
     const scanner = this.#scanner
     if (this.#nameless !== undefined || !scanner.scan(bytes, start, end)) return false
     if (this.collector.findOrderError(scanner.index, scanner.time, this.isTimed) !== undefined) {
-      this.read({ text: new TextDecoder().decode(bytes.subarray(start, end)), number: line })
+      this.read(lineOf(this.collector.source, bytes, start, end, line))
       throw new Error('an event is out of order for the scanner, and in order for the reader')
     }
     this.#hasNames = true

@@ -6,12 +6,13 @@
  */
 
 import { showValue } from '../../../kernel/base/index.js'
+import { decodeUtf8, previewText } from '../bytes/encoding.js'
 import { eachForm } from '../bytes/forms.js'
 import { eachLine } from '../bytes/lines.js'
 import { HistoryError } from '../error.js'
 import { dropReceipts } from '../receipts.js'
 import { Collector, type ReaderOptions, type Recorded, type RecordedHistory } from '../recorded.js'
-import { decodeText, peek, type Source, type SourceLine, sourceLocation } from '../source.js'
+import { peek, type Source, type SourceLine, sourceLocation } from '../source.js'
 import { addInvocations } from './completions.js'
 import { etcdReport } from './etcd-report.js'
 import { splitPairs } from './independent.js'
@@ -24,7 +25,7 @@ import { numberUnnamedEvents } from './unnamed-clients.js'
 
 export function readJson(format: string, given: Source, options: ReaderOptions): Recorded {
   const { head, source } = peek(given)
-  const text = new TextDecoder().decode(head)
+  const text = previewText(head)
   const timed = [etcdReport, jsonOperations].find(({ recognise }) => recognise(text, head))
   if (timed !== undefined) return timed.read(source, options)
   // Read as events, these would be completions without their times, which could hide a stale read.
@@ -74,7 +75,7 @@ class JsonReader {
       if ((from > start || to < end) && events.tryFastPath(bytes, from, to, number)) return
     }
     const to = withoutHalfCharacter(bytes, start, withoutComma(bytes, start, end))
-    const text = decodeText(events.collector.source, bytes.subarray(start, to), number, indent)
+    const text = decodeUtf8(bytes.subarray(start, to), events.collector.source.file, number, indent)
     this.#read({ text, number, indent })
   }
 

@@ -2,8 +2,9 @@
 
 import { parse, visit } from 'jsonc-parser'
 import { isList, isRecord, type Value } from '../../../kernel/base/index.js'
+import { decodeUtf8 } from '../bytes/encoding.js'
 import { HistoryError } from '../error.js'
-import { allBytes, decodeText, type Source, sourceLocation, UNIT_BYTES_MAX } from '../source.js'
+import { allBytes, type Source, sourceLocation, UNIT_BYTES_MAX } from '../source.js'
 import { columnsNamed } from './csv-columns.js'
 import { isEventLike } from './json-event.js'
 import { isOpenAtEnd, isTooDeep, type JsonObject, parseExact } from './json-object.js'
@@ -104,7 +105,7 @@ export function withoutWrapping(source: Source): Source {
     const hint = 'write the events one a line, as jq -c does: jq -c ".history[]"'
     throw new HistoryError({ place: sourceLocation(source, 1, 1), expected, got: 'more', hint })
   }
-  const text = decodeText(source, bytes, 1)
+  const text = decodeUtf8(bytes, source.file)
   const [list, other] = isTooDeep(text) ? [] : eventLists(text)
   if (list === undefined) return { ...source, chunks: [bytes] }
   if (other !== undefined) {

@@ -1,5 +1,7 @@
 /** Reads JSON objects that each hold one operation with its call and return times. The formats interpret the rest. */
+
 import { isList, showValue, textOrJson, type Value } from '../../../kernel/base/index.js'
+import { previewText } from '../bytes/encoding.js'
 import { eachForm, formOf } from '../bytes/forms.js'
 import { eachLine } from '../bytes/lines.js'
 import type { HistoryError } from '../error.js'
@@ -31,7 +33,7 @@ export const isJsonObject = (value: Value | undefined): value is JsonObject =>
 /** @throws HistoryError also for a truncated file: operations come in any order, so the lost ones may matter anywhere */
 export function eachTimedRow(given: Source, times: Times, visit: (row: TimedRow) => void): void {
   const { head, source } = peek(given)
-  const shape = jsonShapeOf(withoutCommentLines(new TextDecoder().decode(head)))
+  const shape = jsonShapeOf(withoutCommentLines(previewText(head)))
   const layouts = new Map<string, readonly (Column | undefined)[]>()
   const take = (bytes: Uint8Array, from: number, to: number, number: number, indent = 0) => {
     const form = formOf(source, bytes, from, to, number, indent)

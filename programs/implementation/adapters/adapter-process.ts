@@ -2,9 +2,10 @@
 import { spawn } from 'node:child_process'
 import { readSync, writeSync } from 'node:fs'
 import type { Socket } from 'node:net'
-import { StringDecoder } from 'node:string_decoder'
 import { fileURLToPath } from 'node:url'
+import { decodeUtf8 } from '../../../checkers/history/bytes/index.js'
 import { expectNodeInternals, programUrl } from '../../../runner/platform/index.js'
+import { AdapterFailure } from './adapter.js'
 import { CONTROL_FD, type ExitReport, TICK } from './supervision.js'
 
 export interface Command {
@@ -29,7 +30,6 @@ export class AdapterProcess {
   private readonly input: RawSocket
   private readonly output: RawSocket
   private readonly control: RawSocket
-  private readonly decoder = new StringDecoder()
 
   constructor({ file, args, cwd, env }: Command) {
     const supervisor = fileURLToPath(programUrl('programs/implementation/adapters/supervisor-main'))
@@ -76,12 +76,15 @@ export class AdapterProcess {
     const length = readFrom(this.output)
     if (length === 0) return false
     const bytes = buffer.subarray(0, length)
-    const text = this.decoder.write(bytes.includes(0) ? Buffer.from(bytes.filter((byte) => byte !== TICK_BYTE)) : bytes)
-    const pieces = text.split('\n')
+    const output = bytes.includes(0) ? Buffer.from(bytes.filter((byte) => byte !== TICK_BYTE)) : bytes
+    // Latin-1 keeps every byte until its line is complete.
+    const pieces = output.toString('latin1').split('\n')
     pieces[0] = this.partialLine + pieces[0]
     this.partialLine = pieces.pop()!
-    // Trimming also removes a carriage return and a byte order mark.
-    for (const piece of pieces) if (piece.trim() !== '') lines.push(piece.trim())
+    for (const piece of pieces) {
+      const line = decodeLine(piece, lines).trim()
+      if (line !== '') lines.push(line)
+    }
     return true
   }
 
@@ -125,4 +128,12 @@ function readFrom({ _handle: handle }: RawSocket): number {
       if (!isTransient(error)) break
     }
   return 0
+}
+
+function decodeLine(latin1: string, replies: readonly string[]): string {
+  try {
+    return decodeUtf8(Buffer.from(latin1, 'latin1'))
+  } catch {
+    throw new AdapterFailure('wrote a line that is not UTF-8; set the encoding of its output to UTF-8', replies)
+  }
 }

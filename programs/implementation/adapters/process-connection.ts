@@ -67,7 +67,7 @@ export class ProcessConnection implements Connection {
     const advice =
       partialLine === ''
         ? 'flush standard output after each reply, and look for an endless loop or a wait'
-        : `its output does not end in a newline: ${partialLine.slice(0, 200)}`
+        : `its output does not end in a newline: ${Buffer.from(partialLine.slice(0, 200), 'latin1')}`
     return new AdapterFailure(`did not reply within ${this.timeoutMs} ms (timeoutMs); ${advice}`, replies, true)
   }
 

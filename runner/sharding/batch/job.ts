@@ -1,4 +1,5 @@
 /** The lines of `faultline worker`: jobs and their answers. Field names are a public interface. */
+import { decodeUtf8 } from '../../../checkers/history/bytes/index.js'
 import { isRecord, showValue } from '../../../kernel/base/index.js'
 import { UsageError, unknownName } from '../../platform/errors.js'
 
@@ -47,13 +48,10 @@ export function parseJob(bytes: Uint8Array, number: number): BatchJob | string {
   }
 }
 
-/** Also removes a byte order mark. */
-const decoder = new TextDecoder('utf-8', { fatal: true })
-
 function parseEnvelope(bytes: Uint8Array): BatchJob {
   let value: unknown
   try {
-    value = JSON.parse(decoder.decode(bytes))
+    value = JSON.parse(decodeUtf8(bytes))
   } catch (error) {
     const problem = error instanceof SyntaxError ? 'invalid JSON' : 'invalid UTF-8'
     throw new UsageError(`expected one JSON object on each line, got ${problem}`)

@@ -1,6 +1,6 @@
 /** Runs the steps of `spark history` as jobs of `faultline worker`. Rows pass through files, to avoid copying them as JSON. */
 import { readFileSync, statSync, writeFileSync } from 'node:fs'
-import { eachLine } from '../../../checkers/history/bytes/index.js'
+import { decodeUtf8, eachLine } from '../../../checkers/history/bytes/index.js'
 import { chunksOf } from '../../history/bytes.js'
 import { inlineFlags } from '../batch/inline-history.js'
 import type { SparkStep } from '../batch/job.js'
@@ -33,12 +33,8 @@ function splitFile({ file, output, byKey }: SplitRequest): { census: RowStatisti
 const DECODE_AT_ONCE_BYTES_MAX = 2 ** 28
 
 function readRecords(file: string): readonly string[] {
-  if (statSync(file).size <= DECODE_AT_ONCE_BYTES_MAX) return readFileSync(file, 'utf8').split('\n').slice(0, -1)
+  if (statSync(file).size <= DECODE_AT_ONCE_BYTES_MAX) return decodeUtf8(readFileSync(file)).split('\n').slice(0, -1)
   const records: string[] = []
-  const decoder = new TextDecoder()
-  eachLine(
-    { chunks: chunksOf(file) },
-    (bytes, start, end) => void records.push(decoder.decode(bytes.subarray(start, end))),
-  )
+  eachLine({ chunks: chunksOf(file) }, (bytes, start, end) => void records.push(decodeUtf8(bytes.subarray(start, end))))
   return records
 }

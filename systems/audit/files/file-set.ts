@@ -60,11 +60,7 @@ export class ConfigFileSet {
       file,
       line: 1,
       name: baseNameOf(file),
-      text: text
-        .replace(/^\ufeff/, '')
-        .replace(COLOUR, '')
-        .replace(/\r\n?/g, '\n')
-        .replaceAll('\u00a0', ' '),
+      text: text.replace(COLOUR, '').replace(/\r\n?/g, '\n').replaceAll('\u00a0', ' '),
     }
     this.#texts.set(normalize(file), source)
     return source

@@ -29,7 +29,7 @@ const TOPICS = {
 }
 const BROKERS = {
   'windows.properties':
-    '\ufeff! comment\r\nmin.insync.replicas : "2"  # two\r\nlog.retention.minutes=60\r\nlog.retention.hours=9',
+    '! comment\r\nmin.insync.replicas : "2"  # two\r\nlog.retention.minutes=60\r\nlog.retention.hours=9',
   'all.txt': `All configs for broker 1 are:
   log.retention.hours=1 sensitive=false synonyms={STATIC_BROKER_CONFIG:log.retention.hours=1}
   log.retention.ms=null sensitive=false synonyms={}

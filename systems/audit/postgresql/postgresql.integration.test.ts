@@ -28,7 +28,7 @@ it.each([
   ],
   ['CSV', 'name,setting,description\nfsync,off,A.\nsynchronous_standby_names,"ANY 1 (a, ""b-2"")",B.'],
 ])('reads %s', (_, text) => {
-  for (const written of [text, `\ufeff${text.replaceAll('\n', '\r\n')}`]) {
+  for (const written of [text, text.replaceAll('\n', '\r\n')]) {
     expect(setup(written).values).toMatchObject({ fsync: 'off', synchronous_standby_names: LIST })
     expect(readSubjects(systems, [{ file: 'settings', text: written }]).subjects[0]!.setup.system.name).toBe(
       'postgresql',

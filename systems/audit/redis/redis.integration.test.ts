@@ -20,7 +20,7 @@ it.each([
   ['--json', '{"save":"","appendonly":"yes","min-slaves-to-write":"1"}'],
   ['--csv', '"save","","appendonly","yes","min-slaves-to-write","1"'],
 ])('reads %s', (_, text) => {
-  for (const written of [text, `\ufeff${text.replaceAll('\n', '\r\n')}`]) {
+  for (const written of [text, text.replaceAll('\n', '\r\n')]) {
     expect(setup(written).values).toMatchObject({ save: '', appendonly: 'yes', 'min-replicas-to-write': 1 })
     expect(setup(written).others).not.toContain('secret')
     expect(

@@ -23,7 +23,7 @@ const cases: readonly (readonly [what: string, content: string | Uint8Array, mes
   [
     'binary data after valid lines',
     Buffer.concat([Buffer.from(GOOD), new Uint8Array([0, 255, 254, 1])]),
-    /h:3:2: expected text in UTF-8, got the byte 0xff/,
+    /h:3:2: expected text in UTF-8.*, got bytes that are not UTF-8/,
   ],
   [
     'an operation that the specification does not know',
