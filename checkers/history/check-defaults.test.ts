@@ -38,7 +38,10 @@ describe('the default check', () => {
 describe('assumptions about initial values and nil', () => {
   const described = (text: string) => {
     const recorded = readHistory(text)
-    return [findInitialValues(recorded.history, recorded.defaults)?.value, ...nilReadNotes(recorded, recorded.defaults)]
+    return [
+      findInitialValues(recorded.history, recorded.defaults)?.value,
+      ...nilReadNotes(recorded, { ...recorded.defaults, nil: 'wildcard' }),
+    ]
   }
 
   test('are reported if an unwritten value is read, or a nil read is ignored', () => {

@@ -111,7 +111,7 @@ function describeChangedSettings({ defaults, format, table }: RecordedHistory): 
   if (initial !== null) {
     lost.push(`that objects hold ${showValue(initial)} at first (judge with --initial '${valueKey(initial)}')`)
   }
-  if (nil !== (read.nil ?? 'absent') && hasNilRead(table)) {
+  if (nil !== 'absent' && hasNilRead(table)) {
     lost.push(`what reading nil means (judge with --nil ${nil})`)
   }
   if (model !== undefined && model !== read.model && !(model === 'register' && read.model === 'cas-register')) {

@@ -135,10 +135,11 @@ describe('a conversion', () => {
         {"process":0,"type":"invoke","f":"write","value":1}
         {"process":1,"type":"invoke","f":"read"}
         {"process":1,"type":"ok","f":"read","value":null}`)
-    const meant = '{"process":"faultline","type":"info","f":"judge","value":{"initial":0,"failedCas":"constrains"}}'
+    const meant =
+      '{"process":"faultline","type":"info","f":"judge","value":{"initial":0,"nil":"wildcard","failedCas":"constrains"}}'
     expect(convertHistory(lines(meant), 'edn').losses).toEqual([
       "that objects hold 0 at first (judge with --initial '0')",
-      'what reading nil means (judge with --nil absent)',
+      'what reading nil means (judge with --nil wildcard)',
       'that a failed compare-and-set is an observation',
     ])
   })

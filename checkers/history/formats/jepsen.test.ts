@@ -36,7 +36,7 @@ describe('EDN', () => {
   })
 
   test('defaults to a compare-and-set register that starts at nil and ignores nil reads, as in Knossos', () => {
-    expect(readHistory(`${op}${ok}`).defaults).toEqual({ model: 'cas-register', nil: 'wildcard' })
+    expect(readHistory(`${op}${ok}`).defaults).toEqual({ model: 'cas-register' })
   })
 
   test.each([

@@ -7,7 +7,7 @@
  * before it logs the event.
  *
  * Semantics: `clients.ts` identifies clients; a file without processes has a single client. Registers start at nil, and
- * a read of nil has an unknown result. A failed operation had no effect (Knossos drops it, even a compare-and-set). The
+ * a read of nil found no value. A failed operation had no effect (Knossos drops it, even a compare-and-set). The
  * value of an `:ok` completion is authoritative, and invocations may be missing (`completions.ts`). In
  * `jepsen.independent` pairs, the first element is the key. A list of steps without `:f` is a transaction. Other fields
  * are ignored, unless they contradict the type (`outcome-conflicts.ts`).
@@ -97,8 +97,7 @@ export function defaultsOfEdn(table: EventTable): FormatDefaults {
   const names = operationNames(table)
   const model = suggestedModel(table)
   // Knossos tests a compare-and-set register, even if a history contains no compare-and-set.
-  if ((model === 'register' || model === 'cas-register') && (names.has('write') || names.has('cas'))) {
-    return { model: 'cas-register', nil: 'wildcard' }
-  }
+  if ((model === 'register' || model === 'cas-register') && (names.has('write') || names.has('cas')))
+    return { model: 'cas-register' }
   return model === undefined || model === 'register' ? {} : { model }
 }
