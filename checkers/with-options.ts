@@ -32,6 +32,6 @@ export function withCheckedOptions<Table extends Record<keyof Table, Factory>>(
   return Object.fromEntries(checked) as Table
 }
 
-/** The final reads of `record` see the latest state. Those of other tools may be stale. */
+/** `record` takes final reads after the last transfer, so a recording must have an answer to them. */
 export const impliedOptions = (name: string, { view, defaults }: CheckedHistory): object | undefined =>
   name === 'bank' && defaults.recording !== undefined && view.hasFinals ? { finalBalances: true } : undefined

@@ -152,6 +152,25 @@ describe('bank', () => {
     expect(check('bank', finalWith({ a: 3 }), { finalBalances: true }).what).toEqual(['wrong-final-balance'])
   })
 
+  const transfer = (end?: 'info'): OperationSketch => ({
+    f: 'transfer',
+    value: { from: 'a', to: 'b', amount: 3 },
+    ...(end && { end }),
+  })
+  const withFinalRead = (...operations: OperationSketch[]) =>
+    history(...operations).map((event, i, all) => (i < all.length - 2 ? event : { ...event, final: true as const }))
+
+  test.each<[string, string, OperationSketch[]]>([
+    ['has the transfer', 'valid', [balances(9, 0), transfer(), balances(6, 3)]],
+    ['lacks an acknowledged transfer', 'invalid', [balances(9, 0), transfer(), balances(9, 0)]],
+    ['lacks an indeterminate transfer', 'valid', [balances(9, 0), transfer('info'), balances(9, 0)]],
+    ['lacks a transfer after the first read', 'invalid', [transfer(), balances(6, 3), transfer(), balances(6, 3)]],
+    ['may lack a transfer before the first read', 'unknown', [transfer(), balances(9, 0), balances(9, 0)]],
+  ])('by default, a final read that %s is %s', (_, verdict, operations) => {
+    expect(check('bank', withFinalRead(...operations)).verdict).toBe(verdict)
+    expect(check('bank', withFinalRead(...operations), { finalBalances: false }).verdict).toBe('valid')
+  })
+
   test('a pass says where its total came from, unless that is an option', () => {
     const events = history(balances(3, 7), balances(4, 6))
     expect(check('bank', events)).toMatchObject({ notes: [expect.stringContaining('that of the first read')] })

@@ -31,6 +31,7 @@ import {
   counterOracle,
   eventualCounterOracle,
   finalBalancesOracle,
+  markedBankOracle,
   setFullOracle,
   setOracle,
   survival,
@@ -90,6 +91,11 @@ const banks = scope(
   updates('transfer', [transfer], ['ok', 'info']),
   reads('read', [{ a: 1, b: 1 }, { a: 2 }, { b: 1 }, { a: 3, b: -1 }]),
 )
+const bankReads = reads('read', [
+  { a: 5, b: 0 },
+  { a: 4, b: 1 },
+])
+const markedBanks = scope(bankReads, marked(bankReads), updates('transfer', [transfer], ['ok', 'info', 'fail']))
 const finalBanks = scope(
   reads('read', [{ a: 5, b: 0 }]),
   updates('transfer', [transfer], ['ok', 'info']),
@@ -199,6 +205,7 @@ const COMPARISONS: readonly Comparison[] = [
   ['pn-counter with marks', delivery['pn-counter'](), eventualCounterOracle, nodeCounters(marked)],
   ['pn-counter with keys', delivery['pn-counter'](), eventualCounterOracle, keyedNodeCounters],
   ['bank with final balances', delivery.bank({ finalBalances: true }), finalBalancesOracle, finalBanks],
+  ['bank with marked reads', delivery.bank(), markedBankOracle, markedBanks],
   ['bank', delivery.bank(), bankOracle(), banks],
   ['bank with a total', delivery.bank({ total: 2 }), bankOracle(2), banks],
   ['queue', delivery.queue(), atMostOnceOracle, resentMessages],

@@ -8,8 +8,9 @@
  * - `wrong-total`;
  * - `negative-balance`, unless allowed.
  *
- * These hold even if whole transfers are lost. `finalBalances` also reports `wrong-final-balance` for an account that is
- * out of range, and `impossible-final-balances` if no subset of the transfers with unknown outcomes fits all accounts.
+ * These hold even if whole transfers are lost, so a read that is marked as final must also follow from the first read and
+ * the transfers. It reports `wrong-final-balance` for an account that is out of range, and `impossible-final-balances`
+ * if no subset of the transfers with unknown outcomes fits all accounts.
  *
  * Source: `jepsen.tests.bank`. Differences: a missing account is a separate finding, and the total defaults to that of
  * the first read without nil balances. The accounts default to those of that read and of the transfers.
@@ -37,8 +38,8 @@ export interface BankOptions {
   /** Whether to allow negative balances. Default: `false`. */
   readonly negativeBalances?: boolean
   /**
-   * Whether each read that is marked as final must follow from the first read and the transfers, whose values are
-   * `{ from, to, amount }`. Default: `false`.
+   * By default, each read that is marked as final must follow from the first read and the transfers, whose values are
+   * `{ from, to, amount }`. `true` also requires such a read after the last transfer. `false` ignores the marks.
    */
   readonly finalBalances?: boolean
 }
@@ -87,7 +88,7 @@ const phrases: FindingPhrases = {
   },
 }
 
-/** O(operations × accounts), and a bounded search for each final read if `finalBalances` is set. */
+/** O(operations × accounts), and a bounded search for each final read. */
 export const bank = (options: BankOptions = {}) =>
   tallyChecker({
     name: 'bank',
@@ -129,29 +130,39 @@ function judge(
   const hasTransferred = transfers.some(({ status }) => status === 'ok')
   const result = { counts, findings, ...(vacuous && { vacuous, unchecked: hasTransferred ? vacuous : undefined }) }
   if (!findings.isEmpty) return { ...result, note: source && findOutvotedTotal(reads, expected) }
-  if (!options.finalBalances) return { ...result, note: source && TOTAL_NOTE }
   const asked = operations.filter((each) => each.f === 'read' && isMarkedFinal(each, history))
+  const finals = options.finalBalances === false ? [] : asked.filter(({ status }) => status === 'ok')
+  const note = options.finalBalances ? undefined : source && TOTAL_NOTE
+  if (finals.length === 0 && !options.finalBalances) return { ...result, note }
   if (asked.length === 0)
     return { ...result, unknown: 'no read is marked as final, so the final balances were not checked' }
-  const finals = asked.filter(({ status }) => status === 'ok')
   if (finals.length === 0) return { ...result, unknown: 'the system did not answer a final read' }
-  if (transfers.some(({ invoked }) => invoked < reads[0]!.completed!))
-    return { ...result, unknown: 'no read precedes the transfers, so the initial balances are unknown' }
-  const judged = finals.map((final) => judgeFinalBalances(accounts, balancesOf(reads[0]!), transfers, final, findings))
+  const initial = reads.reduce((earliest, read) => (read.completed! < earliest.completed! ? read : earliest))
+  const judged = finals.map((final) => judgeFinalBalances(accounts, initial, transfers, final, findings))
   const uncertain = judged.reduce((most, each) => Math.max(most, each.uncertain), 0)
-  const unknown = judged.some(({ isUndecided }) => isUndecided)
-    ? `each final balance is within its range, but ${uncertain} transfers with unknown outcomes are too many to tell whether they explain all balances together`
-    : undefined
+  const lastFinalAt = finals.reduce((last, { invoked }) => Math.max(last, invoked), 0)
+  const isHidden = ({ status, invoked, completed }: Operation): boolean =>
+    status === 'ok' && invoked < initial.completed! && completed! < lastFinalAt
+  const unknown = transfers.some(isHidden)
+    ? INITIAL_UNKNOWN
+    : judged.some(({ isUndecided }) => isUndecided)
+      ? `each final balance is within its range, but ${uncertain} transfers with unknown outcomes are too many to tell whether they explain all balances together`
+      : undefined
   const acknowledgedAt = lastAcknowledgement(transfers)
   const covering = finals.filter(({ invoked }) => invoked > acknowledgedAt)
-  const unchecked = hasTransferred ? (vacuous ?? findUnreadReplica(asked, covering)) : undefined
+  const unread = options.finalBalances ? findUnreadReplica(asked, covering) : undefined
   return {
     ...result,
-    unchecked,
-    ...(unknown && { unknown }),
+    note: findings.isEmpty ? note : undefined,
+    unchecked: hasTransferred ? (vacuous ?? unread) : undefined,
+    ...(unknown && findings.isEmpty && { unknown }),
     ...(uncertain > 0 && { counts: { ...counts, uncertain } }),
   }
 }
+
+const INITIAL_UNKNOWN =
+  'no read precedes the transfers, so the initial balances are unknown, and a final read may lack a transfer; ' +
+  'record a read first, or set the option "finalBalances" to false to check only the total'
 
 const TOTAL_NOTE = 'the expected total is that of the first read; the option "total" sets another'
 
@@ -184,37 +195,47 @@ function accountsOf({ input }: Operation): readonly Value[] {
   return [from, to].filter((account) => account !== undefined)
 }
 
-/** A transfer without an earlier acknowledgement may or may not count. `uncertain` is the number of those. */
+/**
+ * Compares a final read with an earlier one. A transfer certainly lies between them only if it began after `initial` and
+ * was acknowledged before `read`. `uncertain` is the number of the others that may count.
+ */
 function judgeFinalBalances(
   accounts: ReadonlySet<string>,
-  initial: Balances,
+  initial: Operation,
   transfers: readonly Operation[],
   read: Operation,
   findings: Findings,
 ): { readonly uncertain: number; readonly isUndecided: boolean } {
-  const certain = new Map([...accounts].map((account) => [account, Number(initial[account] ?? 0)]))
+  const initialBalances = balancesOf(initial)
+  const certain = new Map([...accounts].map((account) => [account, Number(initialBalances[account] ?? 0)]))
   const uncertain: Transfer[] = []
+  // The earlier read may show a transfer that the final one need not show.
+  const reversals: Transfer[] = []
   for (const operation of transfers) {
     const { status, invoked, completed } = operation
     if (status === 'fail' || invoked > read.completed!) continue
     const transfer = transferOf(operation, accounts)
     const { from, to, amount } = transfer
-    if (status === 'ok' && completed! < read.invoked) {
+    const isRequired = status === 'ok' && completed! < read.invoked
+    const mayBeInitial = invoked < initial.completed!
+    if (isRequired && !mayBeInitial) {
       certain.set(from, certain.get(from)! - amount)
       certain.set(to, certain.get(to)! + amount)
     } else uncertain.push(transfer)
+    if (mayBeInitial && !isRequired) reversals.push({ from: to, to: from, amount })
   }
+  const possible = [...uncertain, ...reversals]
   const balances = balancesOf(read) as Readonly<Record<string, number>>
   const operations = mentionsOf(read)
   for (const [account, known] of certain) {
     const sumAt = (end: 'from' | 'to') =>
-      uncertain.reduce((sum, each) => sum + (each[end] === account ? each.amount : 0), 0)
+      possible.reduce((sum, each) => sum + (each[end] === account ? each.amount : 0), 0)
     const detail = { balance: balances[account] ?? 0, least: known - sumAt('from'), most: known + sumAt('to') }
     if (detail.balance < detail.least || detail.balance > detail.most)
       findings.addOnce('wrong-final-balance', account, () => ({ value: account, detail, operations }))
   }
   const change = new Map([...certain].map(([account, known]) => [account, (balances[account] ?? 0) - known]))
-  const isExplained = findings.count('wrong-final-balance') > 0 || someSubsetExplains(uncertain, change)
+  const isExplained = findings.count('wrong-final-balance') > 0 || someSubsetExplains(possible, change)
   if (isExplained === false)
     findings.add('impossible-final-balances', () => ({ detail: { uncertain: uncertain.length }, operations }))
   return { uncertain: uncertain.length, isUndecided: isExplained === undefined }
@@ -226,7 +247,8 @@ function transferOf({ input, invoked }: Operation, accounts: ReadonlySet<string>
   if ([from, to].every((account) => accounts.has(String(account))) && typeof amount === 'number' && amount >= 0)
     return { from: String(from), to: String(to), amount }
   const expected = '{ from, to, amount } with known accounts and an amount of at least 0'
-  throw new HistoryError({ position: invoked, expected, got: showValue(input ?? null) })
+  const hint = 'final reads are checked against the transfers, unless the option "finalBalances" is false'
+  throw new HistoryError({ position: invoked, expected, got: showValue(input ?? null), hint })
 }
 
 /** @throws HistoryError unless the result maps accounts to integers or nil */

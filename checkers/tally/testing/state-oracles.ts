@@ -117,6 +117,28 @@ export const finalBalancesOracle: Oracle = ([initial, ...operations]) => {
   return finals.length === 0 || hasUnreadNode(operations, covering) ? 'undecided' : 'holds'
 }
 
+/**
+ * Without options, and with reads and transfers in any order. Each transfer takes 1 from `a`. A history is violated if no
+ * initial balance explains both the read that ended first, which may be stale, and some final read.
+ */
+export const markedBankOracle: Oracle = (operations) => {
+  const [transfers, reads] = [updatesOf(operations), readsOf(operations)]
+  const first = reads.toSorted((a, b) => a.end - b.end)[0]
+  const balanceOf = ({ output }: SmallOperation): number => (output as Record<string, number>).a!
+  const visibleTo = (read: SmallOperation) =>
+    subsets(transfers.filter((each) => (isOk(each) || isOpen(each)) && mayAffect(each, read)))
+  const requiredBy = (read: SmallOperation) => transfers.filter((each) => isOk(each) && precedes(each, read))
+  const isExplained = (read: SmallOperation): boolean =>
+    visibleTo(read)
+      .filter((seen) => requiredBy(read).every((each) => seen.includes(each)))
+      .some((seen) =>
+        visibleTo(first!).some(({ length }) => balanceOf(first!) + length === balanceOf(read) + seen.length),
+      )
+  const finals = reads.filter(({ final }) => final)
+  if (!finals.every(isExplained)) return 'violated'
+  return finals.flatMap(requiredBy).some((each) => mayAffect(each, first!)) ? 'undecided' : bankOracle()(operations)
+}
+
 /** The accounts are `a` and `b`. Without `total`, the first read gives it. */
 export const bankOracle =
   (total?: number): Oracle =>
