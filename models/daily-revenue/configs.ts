@@ -89,7 +89,7 @@ export const fields: Fields<Config> = {
     tried: [[[placeOrder('A')]]],
     flaw: validateCustomers,
   },
-  asks: { about: 'number of times billing polls for a new row', least: 0, tried: 2 },
+  asks: { about: 'number of times billing polls for a new row', least: 0, tried: 2, most: 250 },
   // Connections are reliable and FIFO.
   faults: {
     about: 'fault budgets of the workers',

@@ -30,5 +30,5 @@ export const fields: Fields<Config> = {
     least: -1,
     tried: 2,
   },
-  lookups: { about: 'number of lookups by the application', least: 2, tried: 3 },
+  lookups: { about: 'number of lookups by the application', least: 2, tried: 3, most: 250 },
 }

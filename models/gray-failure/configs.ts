@@ -24,5 +24,5 @@ export const fields: Fields<Config> = {
     values: ['heartbeat', 'application'],
   },
   breaker: { about: 'put a circuit breaker in front of each backend', values: [false, true] },
-  requests: { about: 'number of requests; a health check runs between every two', least: 2, tried: 4 },
+  requests: { about: 'number of requests; a health check runs between every two', least: 2, tried: 4, most: 250 },
 }

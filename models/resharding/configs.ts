@@ -27,7 +27,7 @@ export const configs = {
 export const fields: Fields<Config> = {
   checks: { about: 'what a server checks before it acts on a message', values: ['epochs', 'ownership', 'nothing'] },
   moves: { about: 'number of times the range moves to the other server', least: 1, tried: 3 },
-  writes: { about: 'number of rows the client adds before it reads', least: 1, tried: 2 },
+  writes: { about: 'number of rows the client adds before it reads', least: 1, tried: 2, most: 250 },
   retries: { about: 'number of cut-over retries, as after a slow acknowledgement', least: 0, tried: 1 },
   duplicates: { about: 'number of duplicated messages', least: 0, tried: 1 },
 }

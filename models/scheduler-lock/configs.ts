@@ -34,6 +34,6 @@ export const fields: Fields<Config> = {
     about: 'the database ends a transaction that has held the row lock for a tick',
     values: [false, true],
   },
-  passes: { about: 'iterations of the scheduling loop at each scheduler', least: 1, tried: 3 },
+  passes: { about: 'iterations of the scheduling loop at each scheduler', least: 1, tried: 3, most: 250 },
   pauses: { about: 'how often a scheduler may pause and resume', least: 0, tried: 2 },
 }
