@@ -39,9 +39,9 @@ function casesOf(folder: string): readonly Case[] {
   })
 }
 
-/** Initial values that the files omit: Knossos assumes that registers start at 0. */
-const initial: Readonly<Record<string, Readonly<Record<string, Value>>>> = {
-  knossos: { 'cas-register': 0, 'multi-register': { x: 0, y: 0 } },
+/** What the files omit: Knossos assumes that registers start at 0, and that a read of nil has an unknown result. */
+const assumed: Readonly<Record<string, Readonly<Record<string, { initial: Value; nil?: 'wildcard' }>>>> = {
+  knossos: { 'cas-register': { initial: 0, nil: 'wildcard' }, 'multi-register': { initial: { x: 0, y: 0 } } },
 }
 
 const missing = Object.keys(objects).filter((folder) => !existsSync(join(data, folder, 'EXPECTED.tsv')))
@@ -66,9 +66,7 @@ for (const folder of Object.keys(objects) as (keyof typeof rows)[]) {
     })
     test.each(known)('$file as $model is $expected', ({ file, model, expected }) => {
       const { history, defaults } = readHistory(readFileSync(join(data, folder, file)), { file })
-      const atFirst = initial[folder]?.[model]
-      const held = atFirst === undefined ? {} : { initial: atFirst }
-      const specification = specificationNamed(model, { ...defaults, ...held })!
+      const specification = specificationNamed(model, { ...defaults, ...assumed[folder]?.[model] })!
       expect(linearizable(specification).check(history).verdict).toBe(expected)
     })
     for (const { file, model } of unknown) {
