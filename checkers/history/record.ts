@@ -6,6 +6,7 @@
  */
 import {
   checkOptionNames,
+  describeThrown,
   type EventType,
   sameValue,
   suggestName,
@@ -111,7 +112,7 @@ export function record<Client extends object>(client: Client, options: RecordOpt
       answer = await invoke()
     } catch (error) {
       const type = classify(error, call)
-      line(type, { ...argument, error: error instanceof Error ? error.message : String(error) })
+      line(type, { ...argument, error: error instanceof Error ? error.message : describeThrown(error) })
       if (type === 'fail') idle.push(process)
       throw error
     }

@@ -64,3 +64,12 @@ export interface SourceLocation {
   readonly line: number
   readonly column: number
 }
+
+/** Like `String`, but never throws. User code can throw any value, including one that has no conversion to text. */
+export function describeThrown(thrown: unknown): string {
+  try {
+    return String(thrown)
+  } catch {
+    return 'an object that cannot be converted to text (throw an Error instead)'
+  }
+}

@@ -1,6 +1,6 @@
 /** Exit codes and usage errors. Scripts depend on the exit codes. */
 import type { Verdict } from '../../checkers/index.js'
-import { noSuchName, UsageError } from '../../kernel/base/index.js'
+import { describeThrown, noSuchName, UsageError } from '../../kernel/base/index.js'
 
 export const EXIT = { valid: 0, invalid: 1, unknown: 2, badInput: 254, internal: 255 } as const
 
@@ -15,4 +15,5 @@ export const isTooLarge = (error: unknown): error is RangeError =>
 /** Example: `no protocol 'rfat': did you mean raft? (faultline list shows all)`. */
 export const unknownName = (...given: Parameters<typeof noSuchName>): UsageError => new UsageError(noSuchName(...given))
 
-export const toError = (thrown: unknown): Error => (thrown instanceof Error ? thrown : new Error(String(thrown)))
+export const toError = (thrown: unknown): Error =>
+  thrown instanceof Error ? thrown : new Error(describeThrown(thrown))

@@ -1,6 +1,8 @@
 /** Runs jobs in a worker thread, which can be terminated even if user code never returns. */
+
 import { Worker } from 'node:worker_threads'
 import { HistoryError } from '../../checkers/history/index.js'
+import { describeThrown } from '../../kernel/base/index.js'
 import { declareSecrets } from '../../kernel/base/secrets/index.js'
 import { ModelError } from '../../kernel/index.js'
 import { UsageError } from '../platform/errors.js'
@@ -81,7 +83,7 @@ export class ThreadExecutor implements Executor {
   #fail(error: unknown): void {
     this.isAlive = false
     const isMemory = (error as { code?: string }).code === 'ERR_WORKER_OUT_OF_MEMORY'
-    const cause = error instanceof Error ? error.message : String(error)
+    const cause = error instanceof Error ? error.message : describeThrown(error)
     this.#running?.reject(new WorkerLost(isMemory ? 'memory limit reached' : `the model ended its thread: ${cause}`))
   }
 }
