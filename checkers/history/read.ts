@@ -2,6 +2,7 @@
 
 import { checkOptionNames, nearestName } from '../../kernel/base/index.js'
 import { asUtf8, previewText } from './bytes/encoding.js'
+import { withNewlines } from './bytes/lines.js'
 import { HistoryError } from './error.js'
 import { awdit } from './formats/awdit.js'
 import { cobra, readCobra } from './formats/cobra.js'
@@ -79,21 +80,8 @@ function openSource(given: Source, named: HistoryFormat | undefined) {
   const { head, source } = peek(given)
   const format = named ?? recognise(head)
   if (format !== undefined && binary.includes(format)) return { head, source, format }
-  const text = peek({ ...source, chunks: asUtf8(source.chunks, head, source.file) })
-  expectNewlines(text.head, source)
+  const text = peek({ ...source, chunks: withNewlines(asUtf8(source.chunks, head, source.file)) })
   return { ...text, format: named ?? recognise(text.head) }
-}
-
-/** Lines that end with a bare carriage return would be read as one, of which a comment could hide the rest. */
-function expectNewlines(head: Uint8Array, source: Source): void {
-  const firstLine = /^[^\r\n]*\r+(?=[^\r\n])/.exec(previewText(head))?.[0]
-  if (firstLine === undefined || head.includes(0)) return
-  throw new HistoryError({
-    place: sourceLocation(source, 1, firstLine.length),
-    expected: 'lines that end with LF or CRLF',
-    got: 'a carriage return alone',
-    hint: "convert them with tr '\\r' '\\n'",
-  })
 }
 
 function recognise(bytes: Uint8Array): HistoryFormat | undefined {
