@@ -28,7 +28,9 @@ function counterSuite(enter: (part: string) => void, servers = 1) {
     workload: () => within('workload', [[{ f: 'add' as const }]]),
     observers: { seen: { init: () => 0, observe: () => within('observer', 1) } },
   })
-  return suite(counter, [always<ViewOf<typeof counter>>('bounded', ({ observers }) => within('predicate', observers.seen < 2))])
+  return suite(counter, [
+    always<ViewOf<typeof counter>>('bounded', ({ observers }) => within('predicate', observers.seen < 2)),
+  ])
 }
 
 function switchSuite(enter: (part: string) => void) {
@@ -43,7 +45,9 @@ function switchSuite(enter: (part: string) => void) {
     init: () => within('machine init', { n: 0 }),
     actions: () => ({ Flip: ({ n }) => within('action', { n: n === 0 ? 1 : 0 }) }),
   })
-  return machineSuite(toggle, [always<MachineView<{ n: number }>>('bounded', ({ n }) => within('machine predicate', n < 2))])
+  return machineSuite(toggle, [
+    always<MachineView<typeof toggle>>('bounded', ({ n }) => within('machine predicate', n < 2)),
+  ])
 }
 
 const SEARCHES = {
