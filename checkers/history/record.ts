@@ -6,9 +6,9 @@
  */
 import {
   checkOptionNames,
-  describeThrown,
   type EventType,
   sameValue,
+  stringifyThrown,
   suggestName,
   type Value,
   warnCaller,
@@ -112,7 +112,7 @@ export function record<Client extends object>(client: Client, options: RecordOpt
       answer = await invoke()
     } catch (error) {
       const type = classify(error, call)
-      line(type, { ...argument, error: error instanceof Error ? error.message : describeThrown(error) })
+      line(type, { ...argument, error: error instanceof Error ? error.message : stringifyThrown(error) })
       if (type === 'fail') idle.push(process)
       throw error
     }

@@ -1,7 +1,7 @@
 /** The worker thread that runs the explorer's model, which is user code and may hang. */
 
 import { StepperRequestError, stepperOf } from '../../explore/analyses/stepper/index.js'
-import { describeThrown } from '../../kernel/base/index.js'
+import { stringifyThrown } from '../../kernel/base/index.js'
 import { protocolNames } from '../../kernel/base/secrets/index.js'
 import { ModelError } from '../../kernel/index.js'
 import { suitesOf } from '../../runner/loading/index.js'
@@ -24,7 +24,7 @@ async function handleCall({ method, given }: StepperCall): Promise<StepperReply>
     return { answer: await handler.call(await stepper, ...given), protocolNames: [...protocolNames] }
   } catch (error) {
     const isInternalError = ![StepperRequestError, ModelError, UsageError].some((kind) => error instanceof kind)
-    return { error: error instanceof Error ? error.message : describeThrown(error), isInternalError }
+    return { error: error instanceof Error ? error.message : stringifyThrown(error), isInternalError }
   }
 }
 

@@ -2,7 +2,7 @@
  * The ordered log of the engine's queries to the model. Resuming a checkpoint replays it, so that the model interns its
  * values under the same ids.
  */
-import { describeThrown } from '../../kernel/base/index.js'
+import { stringifyThrown } from '../../kernel/base/index.js'
 import { Int32Vector } from '../../kernel/base/integers/index.js'
 
 export const QUERY = {
@@ -122,7 +122,7 @@ export class QueryLog {
         query(kind!, a!, b!)
       } catch (error) {
         if (error instanceof ModelMismatch) throw error
-        throw new ModelMismatch(error instanceof Error ? error.message : describeThrown(error), { cause: error })
+        throw new ModelMismatch(error instanceof Error ? error.message : stringifyThrown(error), { cause: error })
       }
     }
     this.#cursor = undefined

@@ -1,6 +1,6 @@
 /** The view of a violating run that explanations receive. */
 import type { History } from '../../checkers/history/index.js'
-import { describeThrown, withCitations } from '../../kernel/base/index.js'
+import { stringifyThrown, withCitations } from '../../kernel/base/index.js'
 import { findUserCaller, locationSuffix } from '../../kernel/guards/index.js'
 import { type AnyView, ModelError, type Run, stepEffects, viewOf } from '../../kernel/index.js'
 import { NAME_CAUSE, type Past } from '../../properties/internal.js'
@@ -31,7 +31,7 @@ export function guardedExplanation(
   } catch (thrown) {
     const error = thrown instanceof ModelError && thrown.cause !== undefined ? thrown.cause : thrown
     const problem =
-      error instanceof Error ? error.message + locationSuffix(findUserCaller(error)) : describeThrown(error)
+      error instanceof Error ? error.message + locationSuffix(findUserCaller(error)) : stringifyThrown(error)
     return [...fallback(), { parts: [`Warning: the explain function of '${property}' threw: ${problem}`] }]
   }
 }

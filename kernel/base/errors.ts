@@ -66,7 +66,7 @@ export interface SourceLocation {
 }
 
 /** Like `String`, but never throws. User code can throw any value, including one that has no conversion to text. */
-export function describeThrown(thrown: unknown): string {
+export function stringifyThrown(thrown: unknown): string {
   try {
     return String(thrown)
   } catch {

@@ -3,7 +3,7 @@ export { checkOptionNames, describeArgument, knownName, normalizeName, type Opti
 export { type CitingText, withCitations } from './citations.js'
 export { withDefaultSettings } from './default-settings.js'
 export { errorsFieldOf } from './error-budget.js'
-export { describeThrown, LimitExceeded } from './errors.js'
+export { LimitExceeded, stringifyThrown } from './errors.js'
 export { explainOrElse, explanationFailure } from './explanation-failure.js'
 export type { EventType, History, HistoryEvent, Value } from './history-event.js'
 export { announce, type DeclaredKind, setLoadListener, warnCaller } from './load-listener.js'

@@ -2,7 +2,7 @@
 
 import { is } from 'immutable'
 import { describeValue, ignoreRejection } from '../base/describe.js'
-import { describeThrown, LimitExceeded, ModelError } from '../base/errors.js'
+import { LimitExceeded, ModelError, stringifyThrown } from '../base/errors.js'
 import { canonicalText, toJson } from '../base/json.js'
 import type { ResultTracker } from '../guards/dropped-results.js'
 import { runGuarded } from '../guards/run-guarded.js'
@@ -37,7 +37,7 @@ export function callOnce(scope: GuardScope, handler: Handler, args: readonly unk
   } catch (error) {
     if (error instanceof Error && error === scope.failure) throw error
     const message =
-      error instanceof Error ? error.message + locationSuffix(findUserFrame(error)) : describeThrown(error)
+      error instanceof Error ? error.message + locationSuffix(findUserFrame(error)) : stringifyThrown(error)
     const isWriteError = /read only property|not extensible|Cannot delete property|immutable record/.test(message)
     throw new ModelError(
       scope.place,

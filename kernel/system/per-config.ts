@@ -1,14 +1,18 @@
 /** Evaluates protocol options that are either constants or functions of the configuration. */
-import { describeThrown, ModelError } from '../base/errors.js'
+import { ModelError, stringifyThrown } from '../base/errors.js'
 
 /** Calls a function of the model, and wraps any exception in a `ModelError` that names the place. */
 function callModel<T>(location: string, what: string, call: () => unknown): T {
   try {
     return call() as T
   } catch (error) {
-    throw new ModelError(location, `${what} threw: ${error instanceof Error ? error.message : describeThrown(error)}`, {
-      cause: error,
-    })
+    throw new ModelError(
+      location,
+      `${what} threw: ${error instanceof Error ? error.message : stringifyThrown(error)}`,
+      {
+        cause: error,
+      },
+    )
   }
 }
 

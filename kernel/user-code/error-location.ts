@@ -1,7 +1,7 @@
 /** Adds source lines to model errors. An error in a function's result has no stack frame in that function. */
 
 import type { SourceLocation } from '../base/errors.js'
-import { describeThrown, ModelError } from '../base/errors.js'
+import { ModelError, stringifyThrown } from '../base/errors.js'
 import { findUserFrame, locationSuffix } from './location.js'
 import { callUnguarded } from './scope.js'
 
@@ -18,6 +18,6 @@ export function withLocation<T>(error: T, locate: () => SourceLocation | undefin
 export const messageWithLine = (error: unknown): string =>
   error instanceof Error
     ? error.message + (citesLocation(error) ? '' : suffixOf(() => findUserFrame(error)))
-    : describeThrown(error)
+    : stringifyThrown(error)
 
 const suffixOf = (locate: () => SourceLocation | undefined): string => callUnguarded(() => locationSuffix(locate()))

@@ -37,7 +37,7 @@ it('formats a configuration in the spelling of the real system', () => {
   expect(describeField(definition.fields.replicas)).toBe('replication.factor: how many')
 })
 
-test('a configuration with too many nodes is refused before its conflicts are sought', () => {
+it('refuses a configuration with too many nodes before it seeks conflicts', () => {
   const cluster = ({ servers }: { servers: number }) => ({ server: servers })
   const declared = { configs: { small: { servers: 1 } }, cluster, conflict: () => 'a conflict' }
   expect(() => configWith('model', declared, { servers: 1e9 })).toThrow('expected 1 to 64 nodes, got 1000000000')

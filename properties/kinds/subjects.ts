@@ -1,6 +1,6 @@
 /** Liveness for each node or process. A property with `forEach` is checked as one instance for each of its values, the subjects. */
 
-import { describeThrown } from '../../kernel/base/index.js'
+import { stringifyThrown } from '../../kernel/base/index.js'
 import { canonicalText, ModelError, toJson } from '../../kernel/index.js'
 import { describeValue } from '../../kernel/value/index.js'
 import type { ForEachScope, LivenessProperty, Predicate, SubjectBinding } from './property-types.js'
@@ -51,7 +51,7 @@ function listSubjects(place: string, forEach: (scope: never) => unknown, scope: 
   try {
     listed = forEach(new Proxy(scope, { get }) as never)
   } catch (error) {
-    throw error instanceof ModelError ? error : refusal(`its function forEach threw: ${describeThrown(error)}`)
+    throw error instanceof ModelError ? error : refusal(`its function forEach threw: ${stringifyThrown(error)}`)
   }
   if (typeof listed !== 'object' || listed === null || !(Symbol.iterator in listed))
     throw refusal(`expected forEach to return a list, got ${describeValue(listed)}`)

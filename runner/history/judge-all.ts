@@ -1,7 +1,7 @@
 /** Checks history files in worker threads, so that a time limit or Ctrl-C also ends user code that loops. */
 
 import { HistoryError } from '../../checkers/history/index.js'
-import { describeThrown } from '../../kernel/base/index.js'
+import { stringifyThrown } from '../../kernel/base/index.js'
 import { ModelError } from '../../kernel/index.js'
 import type { RunProgress } from '../options/types.js'
 import { elapsedMs } from '../platform/environment.js'
@@ -133,7 +133,7 @@ function unknownOutcome(
 const isBadInput = (error: unknown): error is Error =>
   error instanceof UsageError || error instanceof HistoryError || error instanceof ModelError
 
-const stackOf = (error: unknown): string => (error instanceof Error && error.stack) || describeThrown(error)
+const stackOf = (error: unknown): string => (error instanceof Error && error.stack) || stringifyThrown(error)
 
 async function awaitGracePeriod(stop: StopControl, pool: WorkerPool, { timeLimit }: HistoryFlags): Promise<string> {
   const reason = await stop.promise

@@ -3,7 +3,7 @@
 import { showValue } from '../../checkers/history/index.js'
 import type { Call, OperationSpecification, SequentialSpecification } from '../../checkers/index.js'
 import { isBuiltInOperation } from '../../checkers/linearizability/index.js'
-import { describeThrown } from '../../kernel/base/index.js'
+import { stringifyThrown } from '../../kernel/base/index.js'
 import { importFile } from '../loading/load-model.js'
 import { isTooLarge, UsageError } from '../platform/errors.js'
 
@@ -40,7 +40,7 @@ function withErrorAttribution<State>(
         next = rules.step(state, call)
       } catch (error) {
         if (isTooLarge(error)) throw error
-        throw stepError(call, `an error: ${error instanceof Error ? error.message : describeThrown(error)}`)
+        throw stepError(call, `an error: ${error instanceof Error ? error.message : stringifyThrown(error)}`)
       }
       if (next instanceof Promise) throw stepError(call, 'a promise')
       if (next === undefined && stateKey === undefined) throw stepError(call, 'nothing')

@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path'
 import { inspect } from 'node:util'
-import { describeThrown, getOrInsert, shownNames } from '../../kernel/base/index.js'
+import { getOrInsert, shownNames, stringifyThrown } from '../../kernel/base/index.js'
 import { rememberEnvironment } from '../../kernel/base/secrets/index.js'
 import { formatWarning, installGuards, type ModelWarning } from '../../kernel/guards/index.js'
 import type { Suite } from '../../properties/index.js'
@@ -103,7 +103,7 @@ export async function loadSignature(file: string): Promise<string> {
 const MISSING_PACKAGE = /^Cannot find (package '|module '[@\w][^:]*?')/
 
 async function describeLoadError(error: unknown, path: string): Promise<string> {
-  if (!(error instanceof Error)) return describeThrown(error)
+  if (!(error instanceof Error)) return stringifyThrown(error)
   const location = await currentHost().files.locateError(error, path)
   // A compiler error already has the file, line and column in its message.
   const where =

@@ -1,6 +1,6 @@
 /** Exit codes and usage errors. Scripts depend on the exit codes. */
 import type { Verdict } from '../../checkers/index.js'
-import { describeThrown, noSuchName, UsageError } from '../../kernel/base/index.js'
+import { noSuchName, stringifyThrown, UsageError } from '../../kernel/base/index.js'
 
 export const EXIT = { valid: 0, invalid: 1, unknown: 2, badInput: 254, internal: 255 } as const
 
@@ -16,4 +16,4 @@ export const isTooLarge = (error: unknown): error is RangeError =>
 export const unknownName = (...given: Parameters<typeof noSuchName>): UsageError => new UsageError(noSuchName(...given))
 
 export const toError = (thrown: unknown): Error =>
-  thrown instanceof Error ? thrown : new Error(describeThrown(thrown))
+  thrown instanceof Error ? thrown : new Error(stringifyThrown(thrown))

@@ -7,14 +7,14 @@ import { readFileSync } from 'node:fs'
 import { SourceMap, type SourceMapPayload } from 'node:module'
 import { relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
-import { describeThrown } from '../../kernel/base/index.js'
+import { stringifyThrown } from '../../kernel/base/index.js'
 import { OWN_FOLDER, PACKAGE } from './package-paths.js'
 
 const FRAME = /file:[^\s()]+?:\d+:\d+/g
 
 export function stackOf(error: unknown): string {
-  if (!(error instanceof Error)) return describeThrown(error)
-  const own = (error.stack ?? describeThrown(error)).replaceAll(FRAME, mapFrame)
+  if (!(error instanceof Error)) return stringifyThrown(error)
+  const own = (error.stack ?? stringifyThrown(error)).replaceAll(FRAME, mapFrame)
   return error.cause === undefined ? own : `${own}\ncaused by: ${stackOf(error.cause)}`
 }
 

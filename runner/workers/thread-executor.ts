@@ -2,7 +2,7 @@
 
 import { Worker } from 'node:worker_threads'
 import { HistoryError } from '../../checkers/history/index.js'
-import { describeThrown } from '../../kernel/base/index.js'
+import { stringifyThrown } from '../../kernel/base/index.js'
 import { declareSecrets } from '../../kernel/base/secrets/index.js'
 import { ModelError } from '../../kernel/index.js'
 import { UsageError } from '../platform/errors.js'
@@ -83,7 +83,7 @@ export class ThreadExecutor implements Executor {
   #fail(error: unknown): void {
     this.isAlive = false
     const isMemory = (error as { code?: string }).code === 'ERR_WORKER_OUT_OF_MEMORY'
-    const cause = error instanceof Error ? error.message : describeThrown(error)
+    const cause = error instanceof Error ? error.message : stringifyThrown(error)
     this.#running?.reject(new WorkerLost(isMemory ? 'memory limit reached' : `the model ended its thread: ${cause}`))
   }
 }

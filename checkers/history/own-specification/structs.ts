@@ -2,7 +2,7 @@
  * Reads timed JSON operations for a user's specification. Porcupine's `Input` and `Output` are passed whole, unless they
  * have only the conventional fields and the specification reads none of them: it then expects the values inside.
  */
-import { describeThrown, isRecord, showValue, type Value } from '../../../kernel/base/index.js'
+import { isRecord, showValue, stringifyThrown, type Value } from '../../../kernel/base/index.js'
 import { isNoAnswerError, isNotFoundError } from '../error-texts.js'
 import { readEventMarks } from '../formats/event-marks.js'
 import type { JsonObject } from '../formats/json-object.js'
@@ -194,7 +194,7 @@ export class OwnDecoder {
       throw row.error(
         this.#expectedName,
         undefined,
-        `operationName threw for ${showValue(input)}: ${describeThrown(error)}`,
+        `operationName threw for ${showValue(input)}: ${stringifyThrown(error)}`,
       )
     }
     if (typeof name === 'string' && this.own.rulesOf(name)) return name

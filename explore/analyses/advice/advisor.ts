@@ -1,5 +1,5 @@
 /** Turns the remedies that a property declares into advice on one of its counterexamples. */
-import { describeThrown } from '../../../kernel/base/index.js'
+import { stringifyThrown } from '../../../kernel/base/index.js'
 import { modelKind } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { expectationIn, requiredOutcome } from '../../../properties/internal.js'
@@ -36,7 +36,7 @@ export function advise(rechecker: Rechecker, property: AnyProperty, trace: Trace
   try {
     return tryRemedies(rechecker, property, trace)
   } catch (error) {
-    return uncheckedAdvice(error instanceof Error ? error.message : describeThrown(error))
+    return uncheckedAdvice(error instanceof Error ? error.message : stringifyThrown(error))
   }
 }
 

@@ -1,5 +1,5 @@
 /** What direct runs need of a protocol or a machine. */
-import { describeThrown } from '../../../kernel/base/index.js'
+import { stringifyThrown } from '../../../kernel/base/index.js'
 import type { SourceLocation } from '../../../kernel/guards/index.js'
 import type { AnyProtocol, Json } from '../../../kernel/index.js'
 import { ignoreRejection } from '../../../kernel/value/index.js'
@@ -71,7 +71,7 @@ export class DirectFailure extends Error {
     readonly divergence: DivergentCall,
     cause: unknown,
   ) {
-    super(cause instanceof Error ? cause.message : describeThrown(cause), { cause })
+    super(cause instanceof Error ? cause.message : stringifyThrown(cause), { cause })
   }
 }
 

@@ -2,7 +2,7 @@
 
 import fc from 'fast-check'
 import { type BudgetName, prerequisitesOf } from '../../../kernel/base/events/index.js'
-import { describeThrown, withDefaultSettings } from '../../../kernel/base/index.js'
+import { stringifyThrown, withDefaultSettings } from '../../../kernel/base/index.js'
 import type { DiagnosticReport } from '../../../kernel/guards/index.js'
 import { ModelError } from '../../../kernel/index.js'
 import { type AnyProperty, isLiveness, propertiesFor } from '../../../properties/index.js'
@@ -65,7 +65,7 @@ export const hasFailed = ({ verdicts, error }: ScenarioResult): boolean =>
 /** Repeated scenarios get different schedules. */
 const runSeed = ({ seed, index }: ScenarioRequest): number => (seed + index) | 0
 
-const messageOf = (error: unknown): string => (error instanceof Error ? error.message : describeThrown(error))
+const messageOf = (error: unknown): string => (error instanceof Error ? error.message : stringifyThrown(error))
 
 export class ScenarioChecker {
   readonly #scenarios: Scenarios

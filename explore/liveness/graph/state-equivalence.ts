@@ -3,7 +3,7 @@
  * bounds the search and is not part of the system: a run that returns to a state with less budget could repeat itself.
  * A declared view may abstract further.
  */
-import { describeThrown } from '../../../kernel/base/index.js'
+import { stringifyThrown } from '../../../kernel/base/index.js'
 import {
   type AnyView,
   canonicalText,
@@ -179,7 +179,7 @@ export class StateEquivalence {
     try {
       return call()
     } catch (error) {
-      const message = error instanceof Error ? error.message : describeThrown(error)
+      const message = error instanceof Error ? error.message : stringifyThrown(error)
       const location = protocolName(this.system.cluster.protocol)
       throw new ModelError(location, `${what} of the view '${this.view!.name}' threw: ${message}`, { cause: error })
     }

@@ -2,7 +2,7 @@
  * The types of fact that a phase can add to a ledger. A fact says what some work found about a property, and leaves the
  * verdict to `verdict.ts`. All facts except an error are plain data, so they can cross threads and machines.
  */
-import { describeThrown } from '../../../kernel/base/index.js'
+import { stringifyThrown } from '../../../kernel/base/index.js'
 import type { Trace } from '../../../traces/index.js'
 import type { LivenessCut } from '../../exhaustive/explicit/conclude.js'
 import type { SearchReport } from '../../exhaustive/explicit/search-report.js'
@@ -195,6 +195,6 @@ export type LedgerFact =
 
 export const errorFact = (thrown: unknown, where: Pick<ErrorFact, 'source' | 'origin'> = {}): ErrorFact => ({
   type: 'error',
-  error: thrown instanceof Error ? thrown : new Error(describeThrown(thrown)),
+  error: thrown instanceof Error ? thrown : new Error(stringifyThrown(thrown)),
   ...where,
 })

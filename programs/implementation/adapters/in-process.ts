@@ -1,5 +1,5 @@
 /** The adapter for JavaScript libraries. */
-import { describeThrown } from '../../../kernel/base/index.js'
+import { stringifyThrown } from '../../../kernel/base/index.js'
 import { installGuards } from '../../../kernel/guards/index.js'
 import { type Json, ModelError } from '../../../kernel/index.js'
 import { describeValue, ignoreRejection } from '../../../kernel/value/index.js'
@@ -110,7 +110,7 @@ function expectType<T>(value: T, type: 'function' | 'object', expected: string):
 export function describeException(error: unknown): string {
   const stack = error instanceof Error ? (error.stack ?? '') : ''
   const site = /^\s+at .*[\\/]([^\\/?:]+)(?:\?[^:]*)?(:\d+):\d+\)?$/m.exec(stack)
-  return `${describeThrown(error)}${site === null ? '' : ` (${site[1]}${site[2]})`}`
+  return `${stringifyThrown(error)}${site === null ? '' : ` (${site[1]}${site[2]})`}`
 }
 
 /** `JSON.stringify` would turn a Map or a Set into `{}`, and so make different states look equal. */

@@ -1,6 +1,6 @@
 /** Properties that need no specification: the program, serving one request at a time, is its own. */
 
-import { describeThrown, getOrInsert } from '../../../kernel/base/index.js'
+import { getOrInsert, stringifyThrown } from '../../../kernel/base/index.js'
 import { type Callee, guardState } from '../../../kernel/guards/index.js'
 import { type AnyView, ModelError, markShipped, type System } from '../../../kernel/index.js'
 import { markSimplifiable, VIEW_SOURCE, type ViewSource } from '../../../kernel/internal.js'
@@ -83,7 +83,7 @@ function serialProperty<View>(callee: Callee, options: SerialOptions<View>, rule
       // Any other exception of a predicate would count as a violation.
       if (scope)
         scope.failure ??=
-          error instanceof ModelError ? error : new ModelError(scope.place, describeThrown(error), { cause: error })
+          error instanceof ModelError ? error : new ModelError(scope.place, stringifyThrown(error), { cause: error })
       throw error
     } finally {
       guardState.scope = scope
