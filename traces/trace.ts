@@ -36,6 +36,8 @@ export interface Trace {
   readonly budgets: Readonly<Record<string, number | null>>
   /** The timers that the model adds to its base, if they fire without counting against the bound `timeout`. */
   readonly freeTimers?: readonly string[]
+  /** The stream from which real code drew its random values. Absent for the usual one, stream 0. */
+  readonly stream?: number
   readonly property: TraceProperty
   /**
    * Absent for a violation. `holds`: the steps do not violate the property, as in a witness or a manual run. `unknown`: they

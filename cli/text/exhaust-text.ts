@@ -15,6 +15,7 @@ import { addedTimersOf } from '../../kernel/internal.js'
 import {
   assumptionPhrases,
   budgetsText,
+  clockSteps,
   commandForTarget,
   constraintQualifier,
   coveredBudgets,
@@ -23,6 +24,7 @@ import {
   livenessGaps,
   livenessPassText,
   type NextStep,
+  otherStreamsText,
 } from '../../runner/check/wording/index.js'
 import { hasRunLater, laterStatesText } from '../../runner/deadlines/index.js'
 import {
@@ -34,6 +36,7 @@ import {
   memoHitRate,
   recordedLines,
   searchAssumptions,
+  searchProofLimits,
   sizeText,
   symbolicSearchHint,
 } from '../../runner/exhaust/index.js'
@@ -109,7 +112,8 @@ function searchExtent(
   const { report, target, properties } = outcome
   const time = report === undefined ? '' : `, in ${outcome.seconds.toFixed(1)} s`
   const resume = isResumable && argv ? [resumeStep(argv, outcome.isOverMemoryLimit === true)] : undefined
-  const checked = [[...extentPhrases(outcome, false), ...laterStatesText(outcome.laterSearches)].join(', ') + time]
+  const further = [...laterStatesText(outcome.laterSearches), ...otherStreamsText(outcome)]
+  const checked = [[...extentPhrases(outcome, false), ...further].join(', ') + time]
   if (report === undefined || isRefused(report))
     return { scope: [], assumes: [], checked, notChecked: [], next: resume ?? [] }
   const setting = { target, budgets: report.budgets, activity: report.activity }
@@ -126,7 +130,11 @@ function searchExtent(
   ]
   const handlersNever = report.never.handlersNever.filter((name) => !hasRunLater(outcome.laterSearches, name))
   const neverRan = advises ? neverRanLine(target, isVerbose() ? [] : handlersNever, unreached, style) : []
-  const steps = [...proofOfChange(target, effectiveScope), ...stepsThatCheck(settings)]
+  const steps = [
+    ...proofOfChange(target, effectiveScope),
+    ...stepsThatCheck(settings),
+    ...clockSteps([searchProofLimits(outcome)]),
+  ]
   return {
     scope: scopeLines([{ target, budgets: coveredBudgets(report.budgets, outcome) }]),
     assumes: [assumptionPhrases([searchAssumptions(outcome)]).join('; ')],

@@ -2,8 +2,9 @@
 
 import { schedulerDefault } from '../../explore/index.js'
 import { isHistoryProperty } from '../../kernel/base/property-kinds/index.js'
-import type { CheckContext, CheckedProperty, TargetOutcome } from '../../runner/check/index.js'
+import { type CheckContext, type CheckedProperty, checkEvidence, type TargetOutcome } from '../../runner/check/index.js'
 import {
+  clockSteps,
   commandForTarget,
   effortStep,
   livenessStep,
@@ -83,6 +84,7 @@ export function nextSteps(
     ...violationStep(undrawn, context),
     ...(isQuick ? effort : []),
     ...wider.slice(0, 1),
+    ...clockSteps(configs.map(checkEvidence)),
     ...first(proofStep),
     ...first(livenessStep),
     ...(configs.length > 1 ? first(wholeBudgetStep) : []),

@@ -22,6 +22,7 @@ import {
   findUnchecked,
   livenessGaps,
   obsoleteHint,
+  otherStreamsText,
   proofRelianceText,
   provedScopesText,
   type Unchecked,
@@ -194,6 +195,7 @@ function effortText(outcome: TargetOutcome, context: CheckContext): string {
     ...(states && !(isLivenessComplete && search?.steps === 0) ? [states] : []),
     ...(isLivenessComplete ? [`all reachable states${constraintQualifier(target)}, for liveness`] : []),
     ...laterStatesText(outcome.laterSearches),
+    ...otherStreamsText(outcome),
   ].join(', ')
 }
 

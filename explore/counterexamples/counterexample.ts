@@ -144,11 +144,13 @@ export function shrunkTrace(found: Run, property: AnyProperty, judge: Judge, opt
 
 /** A smaller configuration may violate the property for a reason of its own, which would mislead the reader. */
 function showsBugOf({ cluster }: System, shrunk: Run, property: AnyProperty): boolean {
-  const { protocol, config, budgets, lastTick } = cluster
+  const { protocol, config, budgets, lastTick, stream } = cluster
   const { config: smaller, workload, isWorkloadReplaced } = shrunk.system.cluster
   if (sameJson(smaller, config) || isSimplerVerified(protocol, property)) return true
   const operations = isWorkloadReplaced && workload !== null ? { workload } : {}
-  const original = catchModelError(() => new System(protocol, { config, faults: budgets, lastTick, ...operations }))
+  const original = catchModelError(
+    () => new System(protocol, { config, faults: budgets, lastTick, stream, ...operations }),
+  )
   return original instanceof System && confirmViolation(shrunk, property, new Judge(original)) !== undefined
 }
 
@@ -167,6 +169,7 @@ function scenarioChangesOf(
           config,
           faults: cluster.budgets,
           lastTick: cluster.lastTick,
+          stream: cluster.stream,
           ...(workload === null ? {} : { workload }),
         }
         const system = new System(cluster.protocol, options)

@@ -75,3 +75,9 @@ export interface AdapterReply<State = Json, Message = AdapterMessage> {
   /** The text of an exception that the implementation raised. It is a violation, and the node takes no further step. */
   readonly exception?: string
 }
+
+/** @internal A reply with what Faultline has observed of a node that runs in its own process. */
+export interface ObservedReply extends AdapterReply {
+  /** Set once the node has drawn a random value, or read its seed. */
+  readonly drawsRandom?: true
+}

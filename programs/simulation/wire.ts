@@ -12,7 +12,7 @@ export type NodeInput = InputEvent & {
   readonly now?: number
   /** How far the clocks that the program reads are ahead of those of its timers. Like `now`, it matters only with `readsClock`. */
   readonly aheadMs?: number
-  /** Selects another stream of random values, which begins anew whenever the seed changes. */
+  /** Selects other random values within the system's stream. They begin anew whenever the seed changes. */
   readonly seed?: number
   /** Whether the first connection that the step opens is refused. */
   readonly refusesConnection?: true
@@ -52,6 +52,8 @@ type InputEvent =
       readonly driverTimers?: true
       /** The roles or nodes that outside names stand for. Absent if there are none. */
       readonly hosts?: Readonly<Record<string, string>>
+      /** The system's stream of random values, unless it is 0. */
+      readonly stream?: number
       /** Inverts every random bit. */
       readonly isMirrored?: true
       /** Set if the program exports `connect` for `distributedLock`, in place of the role. */

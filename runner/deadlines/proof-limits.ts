@@ -1,8 +1,10 @@
-/** Derives what the bounds on time and timeouts kept from happening in a proof. */
+/** Derives what fixed random values and the bounds on time and timeouts kept from happening in a proof. */
 import type { LaterSearch } from '../../explore/analyses/bounded/index.js'
 import type { SearchReport } from '../../explore/exhaustive/index.js'
+import type { DiagnosticReport } from '../../kernel/guards/index.js'
 import { addedTimersOf } from '../../kernel/internal.js'
 import { count } from '../../traces/render/index.js'
+import { programLimitsOf } from '../check/streams/facts.js'
 import { declaredHorizonOf } from '../loading/declared-horizon.js'
 import type { Target } from '../loading/targets.js'
 import type { PassEvidence } from '../summary/index.js'
@@ -12,7 +14,9 @@ interface Proof {
   /** The names of the properties that are proved. */
   readonly proved: readonly string[]
   /** The search with the declared horizon. */
-  readonly search: Pick<SearchReport, 'deadlines' | 'activity' | 'freeTimerStates'> | undefined
+  readonly search: Pick<SearchReport, 'deadlines' | 'activity' | 'freeTimerStates' | 'diagnostics'> | undefined
+  /** Those of the other work on the target, such as a liveness search. */
+  readonly diagnostics?: DiagnosticReport | undefined
   readonly laterSearches?: readonly LaterSearch[] | undefined
 }
 
@@ -21,6 +25,7 @@ export function limitProof({
   target,
   proved,
   search,
+  diagnostics,
   laterSearches = [],
 }: Proof): Pick<PassEvidence, 'limits' | 'states'> {
   if (proved.length === 0) return {}
@@ -32,6 +37,7 @@ export function limitProof({
   const slowHandler = slowHandlerOf(laterSearches)
   const missedDeadline = missedDeadlineOf(laterSearches)
   const limits = {
+    ...programLimitsOf([search?.diagnostics, diagnostics]),
     ...(lastTick !== undefined && { lastTick }),
     ...(deadline !== undefined && { deadline }),
     ...(searchedTick > (lastTick ?? 0) && { searchedTick }),

@@ -3,7 +3,7 @@
  * the flags into a plan, `phases.ts` executes it, and `json.ts` reports the outcome.
  */
 
-export { isProvedBySearch, searchAssumptions } from './evidence.js'
+export { isProvedBySearch, searchAssumptions, searchProofLimits } from './evidence.js'
 export { type ExhaustContext, exhaustJson, memoHitRate, symbolicSearchHint } from './json.js'
 export { EXHAUST_MODES } from './modes.js'
 export { EXHAUST_OPTIONS, type ExhaustFlags } from './options.js'

@@ -19,7 +19,7 @@ type SharedFields = 'verdict' | 'asExpected' | 'unexercised' | 'direct' | 'secon
 export interface ExhaustOutcome
   extends SearchResult,
     AdvisedOutcome,
-    Pick<TargetOutcome, SharedFields | 'laterSearches'> {
+    Pick<TargetOutcome, SharedFields | 'laterSearches' | 'otherStreams'> {
   readonly limits: SearchLimits
   /** Whether this is the search that the suite declares, without overriding flags. */
   readonly isDeclared: boolean
@@ -41,6 +41,7 @@ export function exhaustOutcomeOf(outcome: TargetOutcome, plan: SearchPlan, searc
   return {
     ...search,
     ...{ target, verdict, asExpected, direct, seconds, report, ...(laterSearches && { laterSearches }) },
+    ...(outcome.otherStreams && { otherStreams: outcome.otherStreams }),
     limits: plan.request.limits,
     isDeclared: plan.isDeclared,
     properties: outcome.properties.map((each) => withLength(each, ledger, report)),

@@ -26,6 +26,7 @@ import type { Stop } from '../workers/stop.js'
 import { type ExhaustOutcome, exhaustOutcomeOf } from './outcome.js'
 import type { SearchPlan } from './plan.js'
 import { type SearchResult, searchTarget } from './search.js'
+import { checkStreamsByDefault } from './streams.js'
 
 type ProgressListener = (report: SearchReport) => void
 
@@ -80,6 +81,7 @@ const exhaustPhases = (plan: SearchPlan, onProgress: ProgressListener): SharedPh
   afterSearch(['states', 'depth'], followScripts),
   // A search that a limit has ended has not even reached the horizon everywhere.
   afterSearch(['complete'], searchLaterHorizons),
+  afterSearch(['complete'], checkStreamsByDefault),
   compareInherited,
   shrinkFindings(),
   finishDirectRuns,

@@ -15,6 +15,8 @@ export interface WireTarget {
   readonly workload?: Target['workload']
   /** Raises the clock's horizon to this tick. */
   readonly lastTick?: number | undefined
+  /** The stream of random values. Default: 0. */
+  readonly stream?: number | undefined
   /** Name of the scheduler. */
   readonly scheduler: string
   readonly properties: readonly string[]
@@ -23,13 +25,18 @@ export interface WireTarget {
 }
 
 /** `scheduler` may be omitted for jobs that do not sample. */
-export function wireTarget(target: Target, faults: FaultBudgets, scheduler = schedulerDefault.name): WireTarget {
-  const { reference, config, workload, properties } = target
+export function wireTarget(
+  target: Target & Pick<WireTarget, 'stream'>,
+  faults: FaultBudgets,
+  scheduler = schedulerDefault.name,
+): WireTarget {
+  const { reference, config, workload, stream, properties } = target
   return {
     reference,
     config,
     faults: applicableFaults(target, faults),
     ...(workload && { workload }),
+    ...(stream && { stream }),
     scheduler,
     properties: properties.map(({ name }) => name),
   }
@@ -43,7 +50,7 @@ interface WorkerModel {
 }
 
 export async function loadWireTarget(target: WireTarget): Promise<WorkerModel> {
-  const { reference, config, faults, workload, lastTick, properties } = target
+  const { reference, config, faults, workload, lastTick, stream, properties } = target
   const suites = await suitesOf(reference.file, reference.suite)
   const suite = suites.get(reference.suite)!
   const protocol = protocolIn(suites, reference)
@@ -52,6 +59,7 @@ export async function loadWireTarget(target: WireTarget): Promise<WorkerModel> {
     ...(faults === undefined ? {} : { faults }),
     ...(workload && { workload }),
     ...(lastTick && { lastTick }),
+    ...(stream && { stream }),
   }
   if (target.recordsAssertions) {
     const recording = recordAssertions(protocol, () => new System(protocol, options))

@@ -1,4 +1,4 @@
-/** What the bounds on time and timeouts kept from happening in a proof, and the words for it. */
+/** What fixed random values and the bounds on time and timeouts kept from happening in a proof, and the words for it. */
 import { listText } from '../../kernel/base/index.js'
 
 /** What a proof does not cover, although the model has it. */
@@ -17,6 +17,10 @@ export interface ProofLimits {
   readonly unfiredTimers?: readonly string[]
   /** The added timers that had to be counted against the bound on timeouts, for the search to finish. */
   readonly countedTimers?: readonly string[]
+  /** Real code drew random values, and the proof covers one stream of them. Others were only sampled. */
+  readonly oneStream?: true
+  /** Real code read the time, and no `clock` lets it pass. */
+  readonly stillTime?: true
 }
 
 const TIMERS_NAMED_MAX = 3
@@ -26,9 +30,17 @@ export function proofLimitsText(all: readonly ProofLimits[]): string {
   const timed = all.filter(({ lastTick }) => lastTick !== undefined)
   const held = all.filter(({ unfiredTimers }) => unfiredTimers !== undefined)
   const counted = all.filter(({ countedTimers }) => countedTimers !== undefined)
+  const drawing = all.filter(({ oneStream }) => oneStream)
+  const still = all.filter(({ stillTime }) => stillTime)
   const clause = (some: readonly ProofLimits[], textOf: typeof timeText): string =>
     some.length === 0 ? '' : `, ${some.length === all.length ? '' : `in ${some.length} of them only `}${textOf(some)}`
-  return clause(timed, timeText) + clause(counted, countedText) + clause(held, timersText)
+  return [
+    clause(drawing, () => 'for one stream of random values'),
+    clause(still, () => 'while time stands still'),
+    clause(timed, timeText),
+    clause(counted, countedText),
+    clause(held, timersText),
+  ].join('')
 }
 
 /** The sentence that follows a proof if something was searched beyond it. */

@@ -91,6 +91,7 @@ const TRACE_FIELDS: readonly (keyof Trace)[] = [
   'workload',
   'budgets',
   'freeTimers',
+  'stream',
   'property',
   'verdict',
   'minimality',

@@ -16,6 +16,8 @@ export interface StepperSetting {
   readonly faults?: Readonly<Record<string, number | null>>
   /** Overrides each client's operations. */
   readonly workload?: readonly (readonly Json[])[]
+  /** The stream from which real code draws its random values, unless it is the usual one. */
+  readonly stream?: number
   /** The target property; null for whichever is violated first. */
   readonly property: string | null
 }

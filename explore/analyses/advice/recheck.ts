@@ -212,9 +212,10 @@ export class Rechecker {
     return applies ? (requiredOutcome(expectationIn(this.suite, property, config)) ?? undefined) : undefined
   }
 
-  /** Its clock goes as far as that of the counterexample, and makes the same leaps. */
-  #trial(scenario: FailingScenario, trace: Trace): Trial {
-    const { origin, steps } = trace
+  /** It has the counterexample's stream of random values. Its clock goes as far, and makes the same leaps. */
+  #trial(given: FailingScenario, trace: Trace): Trial {
+    const { origin, steps, stream } = trace
+    const scenario = { ...given, stream }
     const time = laterTimeOf(steps.map(({ event }) => event))
     const isPlain = time.leaps.length === 0 && time.lastTick <= (this.#system.cluster.declaredHorizon ?? 0)
     const system = isPlain || isLiveness(trace.property) ? scenario : { ...scenario, ...time }

@@ -83,6 +83,7 @@ export function settingOfTrace(suite: Suite, trace: Trace): StepperSetting {
     ...(isKnown ? { madeFrom: name } : {}),
     property: null,
     ...(trace.workload === undefined ? {} : { workload: trace.workload.operations }),
+    ...(trace.stream && { stream: trace.stream }),
   }
   const named = configNameOf(suite, base)
   const { madeFrom: _, ...short } = base

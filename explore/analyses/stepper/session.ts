@@ -156,10 +156,11 @@ export function configNameOf({ protocol }: Suite, { config, madeFrom }: StepperS
 /** Converts a setting to system options, in which an unlimited budget is `Infinity` rather than `null`. */
 export function optionsOf(
   config: StepperSetting['config'],
-  { faults = {}, workload }: Pick<StepperSetting, 'faults' | 'workload'>,
+  { faults = {}, workload, stream }: Pick<StepperSetting, 'faults' | 'workload' | 'stream'>,
 ): SystemOptions {
   return {
     config,
+    stream,
     faults: Object.fromEntries(Object.entries(faults).map(([name, limit]) => [name, limit ?? Infinity])),
     ...(workload === undefined ? {} : { workload }),
   }

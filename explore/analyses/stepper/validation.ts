@@ -63,7 +63,7 @@ function expectEvent(event: unknown, location: string): void {
 /** Throws `StepperRequestError` unless the value is a well-formed setting. Its names are not resolved here. */
 export function expectSetting(value: unknown): StepperSetting {
   if (!isRecord(value)) throw new StepperRequestError(`expected an object as setting, got ${excerpt(value)}`)
-  const { variant, config, madeFrom, faults, workload, property } = value
+  const { variant, config, madeFrom, faults, workload, stream, property } = value
   if (variant !== null && typeof variant !== 'string')
     throw new StepperRequestError(`expected the name of a variant or null as setting.variant, got ${excerpt(variant)}`)
   if (typeof config !== 'string' && !isRecord(config))
@@ -78,6 +78,8 @@ export function expectSetting(value: unknown): StepperSetting {
     throw new StepperRequestError(
       `expected a list of operations for each client as setting.workload, got ${excerpt(workload)}`,
     )
+  if (stream !== undefined && !(Number.isInteger(stream) && (stream as number) > 0))
+    throw new StepperRequestError(`expected a positive integer as setting.stream, got ${excerpt(stream)}`)
   if (faults !== undefined) expectFaults(faults)
   return value as unknown as StepperSetting
 }

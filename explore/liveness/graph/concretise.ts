@@ -57,6 +57,7 @@ export function withoutTimeoutBound(system: System): System {
     config: cluster.configName ?? cluster.config,
     faults: { ...cluster.budgets, timeout: Infinity },
     lastTick: cluster.lastTick,
+    stream: cluster.stream,
     ...(cluster.isWorkloadReplaced && cluster.workload !== null ? { workload: cluster.workload } : {}),
   })
 }

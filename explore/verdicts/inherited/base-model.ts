@@ -42,10 +42,10 @@ export class BaseModel {
     })
   }
 
-  optionsFor({ cluster: { budgets, timers } }: System): SystemOptions {
+  optionsFor({ cluster: { budgets, timers, stream } }: System): SystemOptions {
     // If the changed model has no timers, its bound on timeouts means nothing, so the base keeps its own.
     const { timeout: _, ...others } = budgets
-    return { faults: timers.names.length === 0 ? others : budgets, checkPurity: false }
+    return { faults: timers.names.length === 0 ? others : budgets, stream, checkPurity: false }
   }
 
   /**

@@ -72,10 +72,10 @@ export class ChangedModel {
 
   /** Returns the same system with the bound on timeouts that the check was asked to use. */
   #bounded(system: System): System {
-    const { protocol, config, budgets, workload } = system.cluster
+    const { protocol, config, budgets, workload, stream } = system.cluster
     const { timeout } = this.requested.system.cluster.budgets
     if (budgets.timeout === timeout) return system
-    return new System(protocol, { config, faults: { ...budgets, timeout }, ...(workload && { workload }) })
+    return new System(protocol, { config, stream, faults: { ...budgets, timeout }, ...(workload && { workload }) })
   }
 
   /**
@@ -118,7 +118,7 @@ export class ChangedModel {
    * configuration.
    */
   #withFewerOperations(found: Run, property: AnyProperty): Run {
-    const { protocol, budgets, configName } = found.system.cluster
+    const { protocol, budgets, configName, stream } = found.system.cluster
     const failsAt = (run: Run): number | undefined => this.#judgeOf(run).failsAt(run, property)
     const changes = onlyRemovingOperations({
       // Says which operations may go without changing what the property means. Unless the model declares more, those
@@ -128,6 +128,7 @@ export class ChangedModel {
         const options = {
           config: configName ?? config,
           faults: budgets,
+          stream,
           checkPurity: false,
           ...(workload && { workload }),
         }

@@ -19,6 +19,8 @@ export interface Driver {
   readonly digest: string
   /** The likeliest reason why a replay differs, and its fix. */
   readonly nondeterminismAdvice?: string | undefined
+  /** Whether a reply has `drawsRandom` if its step drew. Otherwise any step may have. */
+  readonly reportsDraws?: true
   /** Starts nothing before the first exchange. */
   connect(): Connection
 }

@@ -121,7 +121,7 @@ export function serveEvents(
       if (refused !== undefined) return { replies, problem: `calls ${refused}(), which cannot be replayed` }
       if (reply === undefined)
         return { replies, problem: `still sets timers after ${FIRINGS_MAX} have fired in one step` }
-      replies.push(JSON.stringify(node.environment.withLog(reply)))
+      replies.push(JSON.stringify(node.environment.complete(reply)))
     }
     return { replies }
   }

@@ -55,6 +55,7 @@ export function awaitingAdapter(
     name,
     nondeterminismAdvice,
     digest: '',
+    reportsDraws: true,
     connect: () => new MovingConnection(create, dateOffsetOf, thread),
   })
 }

@@ -33,7 +33,7 @@ export function inProcess<
   if (typeof create !== 'function')
     throw new ModelError('inProcess', `expected a function that starts a node, got ${describeValue(create)}`)
   const connect = () => new LocalConnection(create as unknown as Create)
-  return adapterOf('inProcess', { name: 'the inProcess adapter', digest: '', connect })
+  return adapterOf('inProcess', { name: 'the inProcess adapter', digest: '', reportsDraws: true, connect })
 }
 
 interface Instance {
@@ -81,7 +81,7 @@ export class LocalConnection implements Connection {
         `calls ${environment.refused}(), whose effect would come after the step. Give the library timers and a network that the adapter controls, or run it with jsonLines`,
       )
     if (problem !== undefined) throw new ContractError(`${problem}. Run async code with jsonLines`)
-    return textOf(environment.withLog(reply))
+    return textOf(environment.complete(reply))
   }
 
   private call(instance: Instance, event: AdapterEvent): AdapterReply {

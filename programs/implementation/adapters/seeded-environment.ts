@@ -2,7 +2,7 @@
 import { format } from 'node:util'
 import seedrandom from 'seedrandom'
 import { guardState } from '../../../kernel/guards/index.js'
-import type { AdapterReply, InitEvent } from '../wire.js'
+import type { AdapterReply, InitEvent, ObservedReply } from '../wire.js'
 
 /** Midnight. */
 const EPOCH_MS = Date.UTC(2020, 0, 1)
@@ -22,6 +22,8 @@ export class SeededEnvironment {
   /** The first function that the last call used although it has no substitute. The call may have caught the error. */
   refused: string | undefined
   private generator: (() => number) | undefined
+  /** Whether the node has read its seed, itself or by drawing a random value. */
+  private hasUsedSeed = false
   private events = 0
   private elapsedMs = 0
 
@@ -30,7 +32,14 @@ export class SeededEnvironment {
     private readonly dateOffsetMs = 0,
     /** Substitutes for further functions, by name. */
     private readonly others: Readonly<Record<string, (...args: never[]) => unknown>> = {},
-  ) {}
+  ) {
+    const { seed } = init
+    const read = (): number => {
+      this.hasUsedSeed = true
+      return seed
+    }
+    Object.defineProperty(init, 'seed', { get: read, enumerable: true })
+  }
 
   /** Calls `action` for one event. `now` is the node's clock in ticks, if the protocol has one. */
   run<T>(now: number | undefined, action: () => T): T {
@@ -61,8 +70,10 @@ export class SeededEnvironment {
     }
   }
 
-  withLog(reply: AdapterReply): AdapterReply {
-    return this.log.length === 0 ? reply : { ...reply, log: [...this.log, ...(reply.log ?? [])] }
+  /** Adds what the node has logged, and whether it has drawn. */
+  complete(reply: AdapterReply): ObservedReply {
+    const logged = this.log.length === 0 ? reply : { ...reply, log: [...this.log, ...(reply.log ?? [])] }
+    return this.hasUsedSeed ? { ...logged, drawsRandom: true } : logged
   }
 
   private readonly capture = (...args: unknown[]): void => void this.log.push(...format(...args).split('\n'))

@@ -6,6 +6,8 @@ import type { AdapterActionEvent, AdapterEvent } from '../wire.js'
 export interface NodeLife {
   readonly node: string
   readonly restarts: number
+  /** Differs between the streams of random values. */
+  readonly seed: number
   readonly cluster: ReadonlySet<string>
   /** The configuration and the cluster, as JSON text. */
   readonly scenario: string
@@ -36,8 +38,8 @@ export class EventTree extends HistoryTree<EventStep> {
 
   /** `memory` describes the node after the step. Returns the representative of all steps of this life with that memory. */
   merge(step: EventStep, memory: string): EventStep {
-    const { node, restarts, scenario } = step.life
-    const snapshot = `${node} ${restarts} ${scenario} ${step.disk} ${memory}`
+    const { node, restarts, seed, scenario } = step.life
+    const snapshot = `${node} ${restarts} ${seed} ${scenario} ${step.disk} ${memory}`
     return this.representing(snapshot, (key) => ({ ...step, key, original: step }))
   }
 }

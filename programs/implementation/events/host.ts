@@ -1,10 +1,12 @@
 /** Presents a stateful implementation as a pure function of a node's earlier events and one more. */
+
 import { hash } from 'node:crypto'
 import { guardState } from '../../../kernel/guards/index.js'
 import { KernelBug, toJson } from '../../../kernel/index.js'
+import { PROGRAM_FACTS, streamOf } from '../../../kernel/internal.js'
 import { limitHeapGrowth, stepsUpTo } from '../../shared/index.js'
 import type { Driver } from '../adapters/adapter.js'
-import { ADAPTER_PROTOCOL_VERSION, type AdapterReply } from '../wire.js'
+import { ADAPTER_PROTOCOL_VERSION, type AdapterReply, type ObservedReply } from '../wire.js'
 import { type EventStep, EventTree, type NodeLife } from './event-tree.js'
 import { FingerprintCheck } from './fingerprint-check.js'
 import { AdapterError, type PendingStep, Replayer } from './replayer.js'
@@ -60,9 +62,11 @@ const AMBIGUOUS_DISK =
   'gave null as disk after an earlier write, which is ambiguous. Leave disk out if it has not changed, or give an empty value such as {} if it was erased'
 
 /** The seed of a check cannot be used: all its runs share one tree of histories, and a trace must replay without it. */
-function seedOf({ node, restarts }: NodeLife, { seed }: { readonly seed?: unknown }): number {
+function seedOf(context: HostContext, restarts: number): number {
+  const [{ seed }, stream] = [context.config as { readonly seed?: unknown }, streamOf(context)]
+  const name = stream === undefined ? context.self : `${context.self}#${stream}`
   const suffix = seed === undefined ? '' : ` ${JSON.stringify(toJson(seed))}`
-  return Number.parseInt(hash('sha1', `${node} ${restarts}${suffix}`).slice(0, 8), 16) >>> 1
+  return Number.parseInt(hash('sha1', `${name} ${restarts}${suffix}`).slice(0, 8), 16) >>> 1
 }
 
 export class ImplementationHost {
@@ -78,7 +82,7 @@ export class ImplementationHost {
   private readonly fatalErrors = new Map<string, AdapterError>()
 
   constructor(
-    driver: Driver,
+    private readonly driver: Driver,
     readonly hasClock: boolean,
     /** Whether the network delivers a message for as long as that changes the node. */
     private readonly redelivers: boolean,
@@ -94,23 +98,38 @@ export class ImplementationHost {
 
   /** Starts a node with nothing but the disk of `crashed`, which is the key of its memory before a crash. */
   start(context: HostContext, crashed?: string): HostedStep {
-    return this.unguarded(context, (system) => {
-      const before = crashed === undefined ? undefined : this.stepOf(crashed, system)
-      const restarts = before === undefined ? 0 : before.life.restarts + 1
-      const life: NodeLife = { node: context.self, restarts, cluster: system.cluster, scenario: system.scenario }
-      const seed = seedOf(life, context.config)
-      const disk = before?.disk ?? 'null'
-      const fields = `"type":"init","version":${ADAPTER_PROTOCOL_VERSION},${life.scenario},"seed":${seed},"restarts":${restarts},"disk":${disk}`
-      const pending = { parent: undefined, input: this.inputOf(fields, context), life }
-      return this.extend(system, pending, restarts === 0 ? 'init' : 'restart', disk)
-    })
+    return this.noteDraws(
+      this.unguarded(context, (system) => {
+        const before = crashed === undefined ? undefined : this.stepOf(crashed, system)
+        const restarts = before === undefined ? 0 : before.life.restarts + 1
+        const seed = seedOf(context, restarts)
+        const life: NodeLife = {
+          node: context.self,
+          restarts,
+          seed,
+          cluster: system.cluster,
+          scenario: system.scenario,
+        }
+        const disk = before?.disk ?? 'null'
+        const fields = `"type":"init","version":${ADAPTER_PROTOCOL_VERSION},${life.scenario},"seed":${seed},"restarts":${restarts},"disk":${disk}`
+        const pending = { parent: undefined, input: this.inputOf(fields, context), life }
+        return this.extend(system, pending, restarts === 0 ? 'init' : 'restart', disk)
+      }),
+    )
   }
 
   apply(context: HostContext, key: string, { kind, fields }: HostEvent): HostedStep {
-    return this.unguarded(context, (system) => {
-      const parent = this.stepOf(key, system)
-      return this.extend(system, { parent, input: this.inputOf(fields, context), life: parent.life }, kind, parent.disk)
-    })
+    return this.noteDraws(
+      this.unguarded(context, (system) => {
+        const parent = this.stepOf(key, system)
+        return this.extend(
+          system,
+          { parent, input: this.inputOf(fields, context), life: parent.life },
+          kind,
+          parent.disk,
+        )
+      }),
+    )
   }
 
   /** Returns the last step of the history with this key. */
@@ -128,6 +147,14 @@ export class ImplementationHost {
     return this.unguarded(context, () => {
       throw this.primary.errorAt(step, problem)
     })
+  }
+
+  /** Tells the check whether other streams of random values are worth trying. */
+  private noteDraws(step: HostedStep): HostedStep {
+    const facts = guardState.scope?.diagnostics.facts
+    if ((step.reply as ObservedReply).drawsRandom) facts?.add(PROGRAM_FACTS.draws)
+    else if (!this.driver.reportsDraws) facts?.add(PROGRAM_FACTS.mayDraw)
+    return step
   }
 
   private inputOf(fields: string, context: HostContext): string {

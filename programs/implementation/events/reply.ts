@@ -36,7 +36,7 @@ export function parseReply(text: string): AdapterReply {
       if (value[field] === null && !NULLABLE_FIELDS.includes(field)) value[field] = undefined
     }
   }
-  expectFields(reply, REPLY_FIELDS, 'a reply')
+  expectFields(reply, [...REPLY_FIELDS, 'drawsRandom'], 'a reply')
   const { sent = [], done = [], actions = [], log = [], fingerprint = '', exception = '' } = reply
   expect(Array.isArray(sent) && sent.every(isObject), 'sent to be a list of { to, message }')
   for (const each of sent as Fields[]) {

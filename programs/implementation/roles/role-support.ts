@@ -98,7 +98,7 @@ export function noteAssumptions(role: RoleSetting, specific: readonly string[] =
   const general = [
     'the adapter reports every message, write and exception',
     'each event is one atomic step, with no crash inside it',
-    'its random numbers are the same in every run (the field seed of a configuration selects others)',
+    'its random numbers come from its seed (a proof covers one stream of them, and a few others are sampled)',
     ...(role.host.hasClock
       ? []
       : ['it does not depend on elapsed time, except through timers (the protocol has no clock)']),

@@ -1,4 +1,5 @@
 /** Presents a real server to the kernel as a role. */
+
 import { fromJS, type RecordOf } from 'immutable'
 import {
   Choice,
@@ -9,6 +10,7 @@ import {
   type ServerTraffic,
   type Transition,
 } from '../../../kernel/index.js'
+import { streamOf } from '../../../kernel/internal.js'
 import { probeTimes } from '../nodes/node-transition.js'
 import { type LoadedProgram, type NodeContext, roleOfNode } from '../nodes/program.js'
 import type { SourceLocator } from '../nodes/source-locator.js'
@@ -19,7 +21,7 @@ import type { ServerAction, ServerSpec } from './driver.js'
 import { describeRowChanges, keyWording, ROW_WORDING } from './row-changes.js'
 import { UnsupportedRequestError } from './server-thread.js'
 import { SERVER_TIMER, type ServerMessage, ServerState, ServerTransition } from './server-transition.js'
-import { topicOf } from './standing-assumptions.js'
+import { factOf, topicOf } from './standing-assumptions.js'
 import type { ServerGraph } from './state-graph.js'
 import { rememberStep, resultsOf, type StepInput } from './step-results.js'
 
@@ -54,6 +56,9 @@ export function serverRole<Data>(
 
 /** A step that the server can take, by its label. `atMs` delays a request within its tick. */
 type Option = readonly [label: string, take: (atMs?: number) => ServerTransition]
+
+/** The seeds below are those of the serial comparison, which has one for each request. */
+const FIRST_STREAM_SEED = 10_000
 
 const handlersOfRole = new WeakMap<object, ServerHandlers>()
 
@@ -135,7 +140,8 @@ class ServerHandlers {
     const { initial, assumptions } = this.graphOf(context)
     this.note(assumptions, context)
     const state = ServerState({ data: fromJS(JSON.parse(initial.data)) as never, vertex: initial.key })
-    return this.begin(state, context).finish()
+    const [transition, stream] = [this.begin(state, context), streamOf(context)]
+    return (stream === undefined ? transition : transition.act(`reseed ${FIRST_STREAM_SEED + stream}`)).finish()
   }
 
   begin(state: ServerState, context: NodeContext, atMs?: number): ServerTransition {
@@ -241,6 +247,8 @@ class ServerHandlers {
     for (const assumption of assumptions) {
       const text = `${context.self} (${this.graphOf(context).version}) ${assumption}`
       this.program.note('real-server', text, () => text, topicOf(assumption))
+      const fact = factOf(assumption, this.program.clockOf !== undefined)
+      if (fact !== undefined) this.program.noteFact(fact)
     }
   }
 }

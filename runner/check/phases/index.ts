@@ -30,6 +30,7 @@ import { followScripts } from './scripts.js'
 import { addShardFindings } from './shards.js'
 import { shrinkFindings } from './shrink.js'
 import { addStoredViolations, replayWitnesses, storeWitnesses } from './stored-witnesses.js'
+import { checkOtherStreams } from './streams.js'
 import { reportThrowingCatch } from './throwing-catch.js'
 import { examineUncaughtBug } from './uncaught-bug.js'
 import { listUnexercised } from './unexercised.js'
@@ -79,6 +80,7 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
     ],
     closing: [
       searchLaterHorizons,
+      checkOtherStreams,
       compareInherited,
       shrink,
       reportViolations,

@@ -82,6 +82,8 @@ export async function storeUnshrunkRuns(
     .filter(({ name, expected }) => expected === 'holds' && !isAssertionsProperty(target.suite, name))
     .flatMap(({ name }) => ledger.about(name).witness ?? [])
     .filter(({ trace }) => trace?.workload !== undefined || trace?.config.instead !== undefined)
+    // These runs are recorded on stream 0. That of another stream is repeated from the seed in its trace.
+    .filter(({ trace }) => trace!.stream === undefined)
   if (facts.length === 0 || stop.reason() !== undefined) return
   const wire = wireTarget(target, faults, scheduler)
   const depth = deepened ?? planned

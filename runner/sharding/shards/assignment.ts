@@ -59,6 +59,7 @@ const withoutSearches = (plan: SamplingPlan): SamplingPlan => ({
   searchStates: 0,
   guided: undefined,
   scripts: undefined,
+  triesStreams: false,
   livenessStates: { initial: 0, max: 0 },
   goal: { ...plan.goal, drawsExpected: false },
 })

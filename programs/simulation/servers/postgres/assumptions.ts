@@ -19,7 +19,7 @@ export const ASSUMPTIONS = {
   tie: 'gave the same now() to the transactions that were open when a statement first read its clock',
   timedWatch:
     'runs the queries of watch only at its own steps, so properties did not see what time alone changes in them',
-  random: 'draws random values; the result covers one fixed stream of them',
+  random: 'draws random values; a proof covers one stream of them, and a few others are sampled',
   timeout:
     'ends a statement at its timeout only while it waits for a lock or sleeps, and never ends a session for being idle or for a long transaction',
   locked: 'could not run a query of watch while its table was locked exclusively, so properties saw its earlier result',

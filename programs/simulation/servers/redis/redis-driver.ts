@@ -14,7 +14,7 @@ import type {
   ServerRecords,
   ServerStep,
 } from '../driver.js'
-import { REDIS_NEVER_FAILS } from '../standing-assumptions.js'
+import { REDIS_NEVER_FAILS, REDIS_SCRIPT_DRAWS } from '../standing-assumptions.js'
 import { type Aging, agingActions, agingOf } from './aging.js'
 import { expectSupported, expectWakeable, refusedCommand } from './command-rules.js'
 import type { Expiry } from './deadline-order.js'
@@ -193,7 +193,7 @@ export class RedisDriver implements ServerDriver {
     const executed = command.name === 'EXEC' ? (session.queued ?? []) : [command]
     const scripts = executed.filter(({ name }) => name.startsWith('EVAL'))
     if (scripts.some(({ name, original }) => this.context.scripts.drawsRandom(name, original[1] ?? ''))) {
-      record.assumptions.add('gives Lua scripts one fixed stream of numbers from math.random')
+      record.assumptions.add(REDIS_SCRIPT_DRAWS)
       await this.seedScripts()
     }
     if (record.isReplay) return session.run(command)
