@@ -10,12 +10,14 @@ import type { SamplingPlan } from '../sampling-plan.js'
 
 /** So many streams show a choice with a chance of 0.3 almost always, and one with a chance of 0.1 in four programs of five. */
 const STREAMS_MAX = 16
+/** Even the shortest check gets these. */
+const STREAMS_MIN = 2
 /**
  * The runs of a check that pay for one stream. A real server must execute every step again on a new stream, which
  * costs far more than a further run on a known one.
  */
-const RUNS_PER_STREAM = { program: 2, server: 25 }
-/** Stream k gets the limits of the check, divided by k times these. All streams together have less than the check itself. */
+const RUNS_PER_STREAM = { program: 2, server: 13 }
+/** Stream k gets the limits of the check, divided by k times these. */
 const DIVISORS = { runs: 8, states: 4 }
 
 /** The limits of the streams from 1 on. */
@@ -23,7 +25,8 @@ export function streamPlans({ protocol }: Target, plan: SamplingPlan): SamplingP
   const runs = Math.min(plan.runs, plan.quick?.runs ?? Infinity)
   const states = Math.min(plan.searchStates, plan.quick?.states ?? Infinity)
   const price = RUNS_PER_STREAM[protocol.definition.runtime?.servers === undefined ? 'program' : 'server']
-  return Array.from({ length: Math.min(STREAMS_MAX, Math.ceil(runs / price)) }, (_, i) => {
+  const length = Math.min(STREAMS_MAX, Math.max(STREAMS_MIN, Math.ceil(runs / price)))
+  return Array.from({ length }, (_, i) => {
     const searchStates = Math.ceil(states / (DIVISORS.states * (i + 1)))
     return {
       ...plan,
