@@ -168,12 +168,12 @@ function counterexampleJson(
   if (!trace) return undefined
   const file = files.get(outcome)?.get(name)
   const saved = savedFailureFile(outcome.saved, name)
-  const { minimality, origin, lasso } = trace
+  const { minimality, origin, lasso, stream } = trace
   return {
     property: name,
     length: trace.steps.length,
     minimality,
-    run: origin.run,
+    ...(stream === undefined ? { run: origin.run } : { run: null, stream }),
     ...(lasso && { lasso: { stem: lasso.start, cycle: trace.steps.length - lasso.start } }),
     ...(file === undefined ? {} : { trace: file }),
     ...(saved === undefined ? {} : { from: saved }),

@@ -195,8 +195,10 @@ export interface CounterexampleOutput {
   /** Steps after shrinking. */
   readonly length: number
   readonly minimality: Trace['minimality']
-  /** The random run that found it, for the `path` option; null if a search found it. */
+  /** The random run that found it, for the `path` option; null if a search found it, or it has a `stream`. */
   readonly run: number | null
+  /** The stream of random values on which real code fails, unless it is the usual one. */
+  readonly stream?: number
   readonly lasso?: LassoLengths
   /** The file that it was written to. */
   readonly trace?: string

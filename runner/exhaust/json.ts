@@ -152,6 +152,7 @@ function counterexampleJson(
     counterexample: {
       length: trace?.steps.length ?? length,
       ...(trace === undefined ? {} : { minimality: trace.minimality }),
+      ...(trace?.stream && { stream: trace.stream }),
       // A cycle of length 0 means that the run stays in its last state.
       ...(trace?.lasso === undefined
         ? {}

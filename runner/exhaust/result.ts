@@ -71,6 +71,8 @@ export interface ExhaustedProperty extends Omit<ExhaustVerdict, 'length' | 'titl
   readonly counterexample?: {
     readonly length: number
     readonly minimality?: Trace['minimality']
+    /** The stream of random values on which real code fails, unless it is the usual one. */
+    readonly stream?: number
     readonly lasso?: LassoLengths
     /** The file that it was written to. */
     readonly trace?: string

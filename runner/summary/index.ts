@@ -7,6 +7,7 @@ export { expectedFlagNotes, isEarlyForWaiver, lemmaReport, summaryHeadline } fro
 export type { OnlyLemmas } from './lemma-result.js'
 export { contractFirst, waiverAdvice } from './lemmas.js'
 export { areAsExpected, isHarmlessBug, outcomeIn, type PropertyOutcome, propertyStatus } from './outcome.js'
+export { type ProofLimits, proofLimitsText } from './proof-limits.js'
 export {
   type RunSummary,
   type Status,

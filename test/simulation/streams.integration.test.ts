@@ -4,13 +4,13 @@ import { join } from 'node:path'
 import { Record } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import { check, exhaust, replay } from '../../api/index.js'
-import { Session } from '../../explore/analyses/stepper/session.js'
 import { settingOfTrace } from '../../explore/analyses/stepper/offer.js'
+import { Session } from '../../explore/analyses/stepper/session.js'
 import { type AnyView, vocabulary } from '../../kernel/index.js'
 import { type InitEvent, implemented, inProcess } from '../../programs/implementation/index.js'
 import { keyValueStore } from '../../programs/simulation/index.js'
 import { type AnyProperty, always, type Suite, sometimes, suite } from '../../properties/index.js'
-import { formatTrace, parseTrace } from '../../traces/index.js'
+import { formatTrace, parseTrace, type Trace } from '../../traces/index.js'
 import { faultline, quickly } from '../cli/run.js'
 import { observe, projectWith, runShards } from '../cli/sharded.js'
 import { lastLineOf } from '../last-line.js'
@@ -20,6 +20,7 @@ const returns =
   (wanted: unknown) =>
   ({ history }: AnyView): boolean =>
     history.some(({ type, value }) => type === 'ok' && value === wanted)
+const isSilent = ({ history }: AnyView): boolean => history.every(({ type }) => type !== 'ok')
 const neverBad = always<AnyView>('never bad', (view) => !returns('bad')(view))
 
 /** One node, whose only method has this body. */
@@ -30,17 +31,12 @@ function program(body: string, options: object = {}, properties: readonly AnyPro
   return suite(protocol as never, properties as never)
 }
 
-/** The first draws of stream 0, so that a program can be correct on that stream alone. */
-async function valueOnStreamZero(draw: string): Promise<unknown> {
-  const { targets } = await check(program(`throw new Error('<' + (${draw}) + '>')`, {}, [always('x', noError)]))
-  return /<(.*?)>/.exec(JSON.stringify(targets[0]!.properties[0]!.counterexample))![1]
-}
-const noError = ({ history }: AnyView): boolean => history.every(({ type }) => type !== 'info')
-
 const UNLUCKY = "return Math.random() < 0.3 ? 'bad' : 'good'"
 
 const failureOf = async (subject: Suite, options: object = {}) =>
   (await check(subject, options)).targets[0]!.properties.find(({ verdict }) => verdict === 'invalid')
+
+const traceOf = async (subject: Suite): Promise<Trace> => (await check(subject)).traces[0]!
 
 describe('a violation on another stream', () => {
   test.each([
@@ -50,7 +46,8 @@ describe('a violation on another stream', () => {
     "randomBytes(4).toString('hex')",
     'crypto.getRandomValues(new Uint32Array(1))[0]',
   ])('is found with %s', async (draw) => {
-    const usual = await valueOnStreamZero(draw)
+    const { steps } = await traceOf(program(`return String(${draw})`, {}, [always<AnyView>('no result', isSilent)]))
+    const usual = steps.at(-1)!.client.at(-1)!.value
     const failure = await failureOf(program(`return String(${draw}) === '${usual}' ? 'good' : 'bad'`))
     expect(failure?.counterexample?.stream).toBe(1)
   })
@@ -60,7 +57,10 @@ describe('a violation on another stream', () => {
   })
 
   test('fails exhaust', async () => {
-    expect(await exhaust(program(UNLUCKY))).toMatchObject({ verdict: 'invalid' })
+    expect(await exhaust(program(UNLUCKY))).toMatchObject({
+      verdict: 'invalid',
+      traces: [{ stream: expect.any(Number) }],
+    })
   })
 
   test('is not looked for in the one run of path', async () => {
@@ -79,11 +79,11 @@ describe('a violation on another stream', () => {
   })
 
   test('is shrunk, replayed and explored on its stream', async () => {
-    const subject = program(UNLUCKY, { workload: [[{ f: 'run' }], [{ f: 'run' }]] })
-    const trace = parseTrace(formatTrace((await failureOf(subject))!.counterexample!))
+    const subject = program(UNLUCKY)
+    const trace = parseTrace(formatTrace(await traceOf(subject)))
     expect(trace.stream).toBeGreaterThan(0)
     expect(trace.minimality).toBe('shortest')
-    expect(await replay(trace, { model: subject })).toMatchObject({ verdict: 'invalid' })
+    expect(await replay(trace, { suite: subject })).toMatchObject({ verdict: 'invalid' })
     expect(new Session(subject, settingOfTrace(subject, trace)).system.cluster.stream).toBe(trace.stream)
   })
 })
@@ -104,7 +104,10 @@ describe('a proof', () => {
 
   test.each([
     ['ids', "const id = randomUUID(); if (disk[id]) return 'bad'; disk[id] = true"],
-    ['letters as ids', "const id = Math.random().toString(36).slice(2, 8); if (disk[id]) return 'bad'; disk[id] = true"],
+    [
+      'letters as ids',
+      "const id = Math.random().toString(36).slice(2, 8); if (disk[id]) return 'bad'; disk[id] = true",
+    ],
     ['jitter', "await new Promise((done) => setTimeout(done, 100 * Math.random())); return 'good'"],
   ])('of a program with %s covers one stream', async (_, body) => {
     const subject = program(body, twice)
@@ -151,7 +154,7 @@ describe('code behind an adapter', () => {
     ['Math.random', () => Math.floor(Math.random() * 10)],
     ['its seed', ({ seed }: InitEvent) => seed % 10],
   ])('that draws from %s gets other streams', async (_, draw) => {
-    const usual = (await failureOf(drawing(draw, (value) => value < 0)))!.counterexample!.steps[0]!.changes[0]!.after
+    const usual = (await traceOf(drawing(draw, (value) => value < 0))).steps[0]!.changes[0]!.after
     const failure = await failureOf(drawing(draw, (value) => value < 0 || value === usual))
     expect(failure?.counterexample?.stream).toBeGreaterThan(0)
     expect(await lastLineOf(drawing(draw, (value) => value < 10))).toContain('for one stream of random values')

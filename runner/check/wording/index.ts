@@ -7,7 +7,7 @@ export { errorBudgetOf } from './error-budget.js'
 export { budgetsText, limitsText } from './faults-text.js'
 export { livenessGaps, livenessPassText } from './liveness-text.js'
 export { effortStep, livenessStep, type NextStep, obsoleteHint, proofStep } from './next-steps.js'
-export { clockSteps, otherStreamsText } from './real-code-text.js'
+export { clockSteps, otherStreamsText, programProofNotes } from './real-code-text.js'
 export { provedScopesOf, provedScopesText, scopeCommand } from './scopes.js'
 export {
   constraintQualifier,
