@@ -2,19 +2,22 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Record } from 'immutable'
-import { describe, expect, test } from 'vitest'
+import { beforeAll, describe, expect, test, vi } from 'vitest'
 import { check, exhaust, replay } from '../../api/index.js'
 import { settingOfTrace } from '../../explore/analyses/stepper/offer.js'
 import { Session } from '../../explore/analyses/stepper/session.js'
+import { testSuite } from '../../api/vitest.js'
 import { type AnyView, vocabulary } from '../../kernel/index.js'
 import { type InitEvent, implemented, inProcess } from '../../programs/implementation/index.js'
-import { keyValueStore } from '../../programs/simulation/index.js'
+import { keyValueStore, postgres } from '../../programs/simulation/index.js'
 import { type AnyProperty, always, type Suite, sometimes, suite } from '../../properties/index.js'
 import { formatTrace, parseTrace, type Trace } from '../../traces/index.js'
 import { faultline, quickly } from '../cli/run.js'
 import { observe, projectWith, runShards } from '../cli/sharded.js'
 import { lastLineOf } from '../last-line.js'
 import { simulateSource } from './inline-program.js'
+import { scriptSimulation } from './postgres/scripts.js'
+import { scripted } from './redis-scripts.js'
 
 const returns =
   (wanted: unknown) =>
@@ -130,6 +133,19 @@ describe('a proof', () => {
   })
 })
 
+test.each([
+  ['PostgreSQL', () => scriptSimulation(postgres({ setup: '' }), { config: { scripts: [['select random()']], connection: {} } })],
+  ['Redis', () => scripted([[['EVAL|return math.random(1000000)|0']]])],
+])('what %s draws differs on another stream', async (name, simulate) => {
+  const protocol = simulate() as never
+  const { steps } = await traceOf(suite(protocol, [always<AnyView>('no result', isSilent)] as never))
+  const usual = JSON.stringify(steps.at(-1)!.client.at(-1)!.value)
+  const isUsual = ({ history }: AnyView): boolean =>
+    history.every(({ type, value }) => type !== 'ok' || JSON.stringify(value) === usual)
+  const failure = await failureOf(suite(protocol, [always<AnyView>('usual', isUsual)] as never), { runs: 2 })
+  expect(failure?.counterexample?.stream, name).toBe(1)
+})
+
 describe('code behind an adapter', () => {
   const { role, protocol } = vocabulary<{ role: 'node' }>()
   const model = protocol({
@@ -158,6 +174,19 @@ describe('code behind an adapter', () => {
     const failure = await failureOf(drawing(draw, (value) => value < 0 || value === usual))
     expect(failure?.counterexample?.stream).toBeGreaterThan(0)
     expect(await lastLineOf(drawing(draw, (value) => value < 10))).toContain('for one stream of random values')
+  })
+
+  describe('in Vitest', () => {
+    const warnings: unknown[] = []
+    beforeAll(() => {
+      const spy = vi.spyOn(console, 'warn').mockImplementation((line) => void warnings.push(line))
+      return () => spy.mockRestore()
+    })
+    testSuite(drawing(() => Math.random(), (value) => value < 1))
+
+    test('has a note on its proof', () => {
+      expect(warnings).toContainEqual(expect.stringMatching(/^note: the proofs of .* for one stream of random values$/))
+    })
   })
 
   test('that does not draw has a plain proof', async () => {
