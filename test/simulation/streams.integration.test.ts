@@ -83,7 +83,7 @@ describe('a violation on another stream', () => {
 
   test('is shrunk, replayed and explored on its stream', async () => {
     const subject = program(UNLUCKY)
-    const trace = parseTrace(formatTrace(await traceOf(subject)))
+    const trace = parseTrace(formatTrace(await traceOf(subject)), 'trace.json')
     expect(trace.stream).toBeGreaterThan(0)
     expect(trace.minimality).toBe('shortest')
     expect(await replay(trace, { suite: subject })).toMatchObject({ verdict: 'invalid' })

@@ -62,9 +62,9 @@ export async function checkStreams(state: SharedState, plan: SamplingPlan): Prom
     ledger.add(...findingsOf(own, stream))
     const reason = stop.reason()
     // A stream that was not tried might have failed, so a stop leaves no pass.
-    if (reason !== undefined) return ledger.add({ type: 'stop', by: 'limit', reason })
-    state.note({ otherStreams: stream })
-    if (isDecided(state)) return
+    if (reason === undefined) state.note({ otherStreams: stream })
+    else ledger.add({ type: 'stop', by: 'limit', reason })
+    if (reason !== undefined || isDecided(state)) return
   }
 }
 
