@@ -15,7 +15,6 @@ import { addedTimersOf } from '../../kernel/internal.js'
 import {
   assumptionPhrases,
   budgetsText,
-  clockSteps,
   commandForTarget,
   constraintQualifier,
   coveredBudgets,
@@ -24,9 +23,8 @@ import {
   livenessGaps,
   livenessPassText,
   type NextStep,
-  otherStreamsText,
 } from '../../runner/check/wording/index.js'
-import { hasRunLater, laterStatesText } from '../../runner/deadlines/index.js'
+import { hasRunLater } from '../../runner/deadlines/index.js'
 import {
   compareWithRecord,
   derivationText,
@@ -36,7 +34,6 @@ import {
   memoHitRate,
   recordedLines,
   searchAssumptions,
-  searchProofLimits,
   sizeText,
   symbolicSearchHint,
 } from '../../runner/exhaust/index.js'
@@ -45,6 +42,7 @@ import type { OutputFlags } from '../../runner/options/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import type { Trace } from '../../traces/index.js'
 import { count, withCommas } from '../../traces/render/index.js'
+import { clockStepsAfter, furtherWorkPhrases } from './after-search.js'
 import { changeLines } from './change-text.js'
 import { expectedText, thrownText } from './check-text.js'
 import { CounterexamplePrinter, runsToDraw } from './counterexample-text.js'
@@ -112,8 +110,7 @@ function searchExtent(
   const { report, target, properties } = outcome
   const time = report === undefined ? '' : `, in ${outcome.seconds.toFixed(1)} s`
   const resume = isResumable && argv ? [resumeStep(argv, outcome.isOverMemoryLimit === true)] : undefined
-  const further = [...laterStatesText(outcome.laterSearches), ...otherStreamsText(outcome)]
-  const checked = [[...extentPhrases(outcome, false), ...further].join(', ') + time]
+  const checked = [[...extentPhrases(outcome, false), ...furtherWorkPhrases(outcome)].join(', ') + time]
   if (report === undefined || isRefused(report))
     return { scope: [], assumes: [], checked, notChecked: [], next: resume ?? [] }
   const setting = { target, budgets: report.budgets, activity: report.activity }
@@ -130,11 +127,7 @@ function searchExtent(
   ]
   const handlersNever = report.never.handlersNever.filter((name) => !hasRunLater(outcome.laterSearches, name))
   const neverRan = advises ? neverRanLine(target, isVerbose() ? [] : handlersNever, unreached, style) : []
-  const steps = [
-    ...proofOfChange(target, effectiveScope),
-    ...stepsThatCheck(settings),
-    ...clockSteps([searchProofLimits(outcome)]),
-  ]
+  const steps = [...proofOfChange(target, effectiveScope), ...stepsThatCheck(settings), ...clockStepsAfter(outcome)]
   return {
     scope: scopeLines([{ target, budgets: coveredBudgets(report.budgets, outcome) }]),
     assumes: [assumptionPhrases([searchAssumptions(outcome)]).join('; ')],

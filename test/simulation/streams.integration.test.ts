@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { Record } from 'immutable'
 import { beforeAll, describe, expect, test, vi } from 'vitest'
 import { check, exhaust, replay } from '../../api/index.js'
+import { testSuite } from '../../api/vitest.js'
 import { settingOfTrace } from '../../explore/analyses/stepper/offer.js'
 import { Session } from '../../explore/analyses/stepper/session.js'
-import { testSuite } from '../../api/vitest.js'
 import { type AnyView, vocabulary } from '../../kernel/index.js'
 import { type InitEvent, implemented, inProcess } from '../../programs/implementation/index.js'
 import { keyValueStore, postgres } from '../../programs/simulation/index.js'
@@ -134,7 +134,10 @@ describe('a proof', () => {
 })
 
 test.each([
-  ['PostgreSQL', () => scriptSimulation(postgres({ setup: '' }), { config: { scripts: [['select random()']], connection: {} } })],
+  [
+    'PostgreSQL',
+    () => scriptSimulation(postgres({ setup: '' }), { config: { scripts: [['select random()']], connection: {} } }),
+  ],
   ['Redis', () => scripted([[['EVAL|return math.random(1000000)|0']]])],
 ])('what %s draws differs on another stream', async (name, simulate) => {
   const protocol = simulate() as never
@@ -182,7 +185,12 @@ describe('code behind an adapter', () => {
       const spy = vi.spyOn(console, 'warn').mockImplementation((line) => void warnings.push(line))
       return () => spy.mockRestore()
     })
-    testSuite(drawing(() => Math.random(), (value) => value < 1))
+    testSuite(
+      drawing(
+        () => Math.random(),
+        (value) => value < 1,
+      ),
+    )
 
     test('has a note on its proof', () => {
       expect(warnings).toContainEqual(expect.stringMatching(/^note: the proofs of .* for one stream of random values$/))

@@ -3,7 +3,7 @@
 import { hash } from 'node:crypto'
 import { guardState } from '../../../kernel/guards/index.js'
 import { KernelBug, toJson } from '../../../kernel/index.js'
-import { PROGRAM_FACTS, streamOf } from '../../../kernel/internal.js'
+import { PROGRAM_FACTS, streamOf } from '../../../kernel/vocabulary/streams/index.js'
 import { limitHeapGrowth, stepsUpTo } from '../../shared/index.js'
 import type { Driver } from '../adapters/adapter.js'
 import { ADAPTER_PROTOCOL_VERSION, type AdapterReply, type ObservedReply } from '../wire.js'

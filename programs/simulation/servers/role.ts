@@ -10,7 +10,7 @@ import {
   type ServerTraffic,
   type Transition,
 } from '../../../kernel/index.js'
-import { streamOf } from '../../../kernel/internal.js'
+import { streamOf } from '../../../kernel/vocabulary/streams/index.js'
 import { probeTimes } from '../nodes/node-transition.js'
 import { type LoadedProgram, type NodeContext, roleOfNode } from '../nodes/program.js'
 import type { SourceLocator } from '../nodes/source-locator.js'

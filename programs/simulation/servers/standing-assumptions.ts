@@ -1,6 +1,6 @@
 /** The assumptions about real servers that ordinary use brings with it, and so say nothing about a particular program. */
 import type { ModelWarning } from '../../../kernel/guards/index.js'
-import { PROGRAM_FACTS } from '../../../kernel/internal.js'
+import { PROGRAM_FACTS } from '../../../kernel/vocabulary/streams/index.js'
 import { ASSUMPTIONS } from './postgres/assumptions.js'
 
 export const REDIS_NEVER_FAILS = 'is one server that never fails, evicts a key or loses a write'

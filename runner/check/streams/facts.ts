@@ -1,6 +1,6 @@
 /** What the work on a target has seen its real code do with random values and the clock. */
 import type { DiagnosticReport } from '../../../kernel/guards/index.js'
-import { PROGRAM_FACTS } from '../../../kernel/internal.js'
+import { PROGRAM_FACTS } from '../../../kernel/vocabulary/streams/index.js'
 import type { ProofLimits } from '../../summary/index.js'
 
 type Reports = readonly (DiagnosticReport | undefined)[]
