@@ -8,6 +8,7 @@ import {
   type FlagsOf,
   flagOf,
   GENERAL_OPTIONS,
+  guardDestinations,
   mergeOptions,
   type OptionTable,
   type OutputFlags,
@@ -134,6 +135,9 @@ export function addCommand(root: Command, definition: CommandDefinition, finish:
     const words = command.processedArgs.flat().filter((word) => word !== undefined) as [string]
     const flags = { ...outer, ...own, color: outer.color && own.color }
     enforceCombinations(options, definition.modes, flags)
+    await guardDestinations(options, flags, async () =>
+      (await import('./command-inputs.js')).inputsOfCommand(words, options, flags),
+    )
     finish(await run(words, flags))
   })
 }

@@ -10,7 +10,7 @@ import {
 } from '../runner/options/index.js'
 import { exportNames } from '../traces/export/index.js'
 
-const { boolean, duration, file, folder, integer, path, textAs } = optionTypes
+const { boolean, duration, folder, integer, outputFile, path, textAs } = optionTypes
 
 export const INIT_OPTIONS = {
   service: flagOnly(textAs('entry'), 'add a check of the web service with this entry file to an existing project', {
@@ -38,10 +38,10 @@ export const LIST_OPTIONS = {
 }
 
 export const SHOW_OPTIONS = {
-  html: flagOnly(file, 'write one HTML page instead'),
+  html: flagOnly(outputFile('page'), 'write one HTML page instead'),
   ...inGroup('Options', SOURCE_OPTION),
   export: flagOnly(textAs('format'), `write it as ${exportNames.join(', ')}`, { see: 'results/exports.md' }),
-  out: flagOnly(file, 'the file of the export', { defaultText: 'standard output' }),
+  out: flagOnly(outputFile('export'), 'the file of the export', { defaultText: 'standard output' }),
 }
 
 export const SHOW_MODES = defineModes({
@@ -51,6 +51,7 @@ export const SHOW_MODES = defineModes({
   scopes: {
     html: { in: ['default'], refusedIn: { export: true } },
     hasSource: ALL_MODES,
+    embedData: ALL_MODES,
     export: { in: ['export'] },
     out: { in: ['export'], refusedIn: { default: true } },
   },

@@ -4,7 +4,7 @@ import { compareConfigs, comparisonPlan } from '../../runner/check/compare/index
 import type { CheckFlags } from '../../runner/check/index.js'
 import { DEFAULT_TRACE_FOLDER, writeTrace } from '../../runner/counterexamples/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
-import { exitCodeOf, traceName } from '../../runner/platform/index.js'
+import { exitCodeOf, outputNamer, traceName } from '../../runner/platform/index.js'
 import { type WorkerPool, withinLimit } from '../../runner/workers/index.js'
 import { print, printJson } from '../print.js'
 import { comparisonJson, comparisonText } from '../text/divergence.js'
@@ -22,9 +22,10 @@ export async function compareCommand(
     const result = await compareConfigs(pool, plan, stop)
     const { divergence, config, verdict } = result.decisive
     const name = traceName(plan.names.base, 'against', plan.names.variant, config)
+    const folder = flags.out ?? DEFAULT_TRACE_FOLDER
     // Save the trace of the side that generated the schedule.
     const file =
-      divergence && writeTrace(join(flags.out ?? DEFAULT_TRACE_FOLDER, `${name}.json`), divergence[divergence.foundIn])
+      divergence && writeTrace(join(folder, outputNamer('trace')(folder, name)), divergence[divergence.foundIn])
     const context = { file, seconds: Math.round(performance.now() - begin) / 1000 }
     if (flags.json) printJson(comparisonJson(result, plan, context), flags)
     else print(comparisonText(result, plan, context, styleOf(flags), flags), flags)

@@ -6,8 +6,9 @@ import { plural } from '../../checkers/tally/index.js'
 import type { CONVERT_OPTIONS } from '../../runner/history/index.js'
 import { expectKnown, historySourceOf, ownSpecificationOf, readSource } from '../../runner/history/index.js'
 import type { FlagsOf, OutputFlags } from '../../runner/options/index.js'
-import { EXIT, inBatches, UsageError, unknownName, writePieces } from '../../runner/platform/index.js'
+import { EXIT, inBatches, UsageError, unknownName } from '../../runner/platform/index.js'
 import { print, printError, printJson } from '../print.js'
+import { writeConverted } from './converted-file.js'
 
 type ConvertFlags = FlagsOf<typeof CONVERT_OPTIONS>
 
@@ -24,11 +25,12 @@ export async function convert(file: string, flags: ConvertFlags & OutputFlags): 
       `expected a history of operations, got ${file} with transactions (${recorded.format}): the other formats need ` +
         `timing that it does not record; \`faultline history ${file}\` judges them as they are`,
     )
-  const { lines, losses } = convertHistory(recorded, to, { pairs: flags.pairs === true })
+  const conversion = () => convertHistory(recorded, to, { pairs: flags.pairs === true })
+  const { lines, losses } = conversion()
   try {
     if (flags.out === undefined)
       for (const text of inBatches(lines)) print(text, { json: to === 'jsonl', isExact: true })
-    else writePieces(flags.out, lines)
+    else writeConverted(flags.out, () => conversion().lines, to, file)
   } catch (error) {
     if (!(error instanceof HistoryError)) throw error
     const { message } = locate(error, recorded)

@@ -35,7 +35,7 @@ export async function exhaustCommand(
   const { outcome, context, summary } = await progress.during(search)
   if (flags.html !== undefined) {
     const { writeSpacePages } = await import('../pages/space-page.js')
-    await writeSpacePages(flags.html, outcome, context, summary, flags.hasSource)
+    await writeSpacePages(flags.html, outcome, context, summary, flags)
   }
   const style = styleOf(flags)
   const pageLine = flags.html === undefined || flags.quiet ? '' : `page: ${flags.html}\n`

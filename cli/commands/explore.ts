@@ -8,7 +8,6 @@ import type { FlagsOf, OutputFlags } from '../../runner/options/index.js'
 import {
   createText,
   EXIT,
-  expectWritableFolder,
   firstUnusedName,
   relativeTo,
   traceName,
@@ -32,7 +31,6 @@ const TOKEN_BYTES = 24
 
 export async function exploreCommand(word: string, flags: ExploreFlags & OutputFlags): Promise<number> {
   const folder = flags.out ?? DEFAULT_TRACE_FOLDER
-  if (flags.out !== undefined) expectWritableFolder(flags.out)
   const subject = await resolveExplorerStart(word, flags)
   const host = createModelHost(subject, folder, flags.timeLimit ?? TIME_LIMIT_MS)
   const ended = terminationSignal()
@@ -90,10 +88,13 @@ function saveHandler(host: ModelHost, folder: string) {
       trace.config.name ?? 'unnamed',
       trace.property.name,
     )
-    const free = firstUnusedName(name, (candidate) => createText(join(folder, `${candidate}.json`), text))
-    const file = relative('.', join(folder, `${free}.json`))
     rememberSecretsInTrace(trace)
-    if (holdsSecret(trace)) warnAboutSecretIn(file)
+    const isPrivate = holdsSecret(trace)
+    const free = firstUnusedName(name, (candidate) =>
+      createText(join(folder, `${candidate}.json`), text, { isPrivate }),
+    )
+    const file = relative('.', join(folder, `${free}.json`))
+    if (isPrivate) warnAboutSecretIn(file)
     return { file }
   }
 }

@@ -1,14 +1,12 @@
 /** The report files of `check`: `--report`, `--html` and `--junit`. */
-import { statSync } from 'node:fs'
-import { dirname, resolve } from 'node:path'
+import { dirname } from 'node:path'
 import type { CheckFlags, CheckRun } from '../../runner/check/index.js'
-import { isModelFile } from '../../runner/loading/index.js'
-import type { OutputFlags } from '../../runner/options/index.js'
-import { expectWritableFolder, statOf, UsageError, writeText } from '../../runner/platform/index.js'
+import type { OutputFlags, SourceFlags } from '../../runner/options/index.js'
+import { isStream, statOf, writeText } from '../../runner/platform/index.js'
 import { print } from '../print.js'
 import type { DrawnProperties } from '../text/counterexample-text.js'
 
-type ReportFlags = Pick<CheckFlags, 'report' | 'html' | 'junit'> & { readonly hasSource?: boolean }
+type ReportFlags = Pick<CheckFlags, 'report' | 'html' | 'junit'> & SourceFlags
 
 const UNFINISHED = 'the check has not finished: it is still running, or it was killed'
 
@@ -18,7 +16,7 @@ export async function writeReportFiles(
   isOverview: boolean,
   drawn: DrawnProperties = new Map(),
 ): Promise<void> {
-  const { report, html, junit, hasSource } = flags
+  const { report, html, junit } = flags
   const lines: string[] = []
   if (junit !== undefined) {
     writeText(junit, (await import('../text/check-junit.js')).checkJunit(run))
@@ -26,26 +24,24 @@ export async function writeReportFiles(
   }
   if (report !== undefined) {
     const { writePages } = await import('../pages/check-pages.js')
-    lines.push(`pages: ${await writePages(report, run, isOverview, hasSource)}`)
+    lines.push(`pages: ${await writePages(report, run, isOverview, flags)}`)
   }
   if (html !== undefined) {
     const { singlePage } = await import('../pages/check-pages.js')
-    writeText(html, await singlePage(dirname(html), run, isOverview, drawn, hasSource))
+    writeText(html, await singlePage(dirname(html), run, isOverview, drawn, flags))
     lines.push(`page: ${html}`)
   }
   if (lines.length > 0 && !flags.json && !flags.quiet) print(`\n${lines.join('\n')}\n`, flags)
 }
 
 /**
- * Runs a check, after making sure that its files can be written. Those of an earlier check are replaced at once, so that they
+ * Runs a check. The files of an earlier one are replaced at once, so that they
  * are not taken for its result even if the process is killed. If it throws, the files report the error.
  */
 export async function withReportFiles<T>({ html, junit }: ReportFlags, check: () => Promise<T>): Promise<T> {
-  for (const file of [html, junit]) if (file !== undefined) expectWritableFile(file)
-  if (html !== undefined && junit !== undefined && resolve(html) === resolve(junit))
-    throw new UsageError(`expected different files for --html and --junit, got ${html} twice`)
   // The reader of a pipe expects only one report.
-  const existing = (file: string | undefined) => (file !== undefined && statOf(file)?.isFile() ? file : undefined)
+  const existing = (file: string | undefined) =>
+    file !== undefined && statOf(file) !== undefined && !isStream(file) ? file : undefined
   await writeErrorReports({ html: existing(html), junit: existing(junit) }, UNFINISHED)
   try {
     return await check()
@@ -61,12 +57,4 @@ async function writeErrorReports(
 ): Promise<void> {
   if (junit !== undefined) writeText(junit, (await import('../text/check-junit.js')).errorJunit(message))
   if (html !== undefined) writeText(html, (await import('../pages/error-page.js')).errorPage(message))
-}
-
-function expectWritableFile(file: string): void {
-  expectWritableFolder(dirname(file))
-  if (statSync(file, { throwIfNoEntry: false })?.isDirectory())
-    throw new UsageError(`expected a file to write, got ${file}, which is a folder`)
-  // `check --junit a.check.ts b.check.ts` lacks the name of the report.
-  if (isModelFile(file)) throw new UsageError(`expected the name of a report to write, got the source file ${file}`)
 }

@@ -7,7 +7,7 @@ import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import type { CheckFlags } from '../../runner/check/index.js'
 import { suitesOf } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
-import { expectWritableFolder, UsageError, unknownName } from '../../runner/platform/index.js'
+import { UsageError, unknownName } from '../../runner/platform/index.js'
 import type { WorkerPool } from '../../runner/workers/index.js'
 import { propertyTitle } from '../../traces/index.js'
 import { exhaustCommand } from './exhaust.js'
@@ -23,7 +23,6 @@ export async function showWitness(
 ): Promise<number> {
   if (words.length > 1) throw new UsageError(`expected one target with --show, got ${words.length}`)
   const word = words[0] ?? (await findProtocolByProperty(wanted, flags.modelFile))
-  if (flags.report !== undefined) expectWritableFolder(flags.report)
   const page = flags.report === undefined ? {} : { html: join(flags.report, 'index.html') }
   return exhaustCommand(
     word,

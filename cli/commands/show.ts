@@ -3,7 +3,7 @@ import { basename, dirname, resolve } from 'node:path'
 import { maskData, rememberSecretsIn } from '../../kernel/base/secrets/index.js'
 import { parseForeignTrace } from '../../runner/counterexamples/index.js'
 import { rememberSecretsOfModel } from '../../runner/loading/index.js'
-import type { FlagsOf, OutputFlags } from '../../runner/options/index.js'
+import type { FlagsOf, OutputFlags, SourceFlags } from '../../runner/options/index.js'
 import { readText, UsageError, writeText } from '../../runner/platform/index.js'
 import { parseTraceOfAny, rememberSecretsInTrace, renderTrace, type Trace, traceKind } from '../../traces/index.js'
 import { type ItfTrace, renderItfTrace } from '../../traces/itf/index.js'
@@ -20,7 +20,7 @@ export async function showCommand(
   const text = readText(file)
   const trace = await parseShownTrace(text, file)
   if (to !== undefined) return showExport(trace, text, file, { ...flags, export: to })
-  if (html !== undefined) writeText(html, await pageOf(trace, file, flags.hasSource))
+  if (html !== undefined) writeText(html, await pageOf(trace, file, flags))
   if (flags.json) printJson('states' in trace ? trace : traceKind(trace).toFile(trace), { ...flags, isExact: true })
   else if (html === undefined) {
     const { render } = styleOf(flags)
@@ -50,15 +50,15 @@ async function traceText(trace: Trace, file: string, options: RenderOptions): Pr
   return renderTrace({ ...trace, code }, options, notes)
 }
 
-async function pageOf(trace: Trace | ItfTrace, file: string, hasSource = true): Promise<string> {
+async function pageOf(trace: Trace | ItfTrace, file: string, flags: SourceFlags): Promise<string> {
   if ('states' in trace) return statesPage(trace, file)
   const [{ tracePage }, { partsOfFile, sourcesOfFile }] = await Promise.all([
     import('../pages/trace-page.js'),
     import('../pages/trace-report.js'),
   ])
   const load = {
-    hasSource,
-    parts: () => partsOfFile(trace, file, hasSource),
+    hasSource: flags.hasSource ?? true,
+    parts: () => partsOfFile(trace, file, flags),
     sources: () => sourcesOfFile(trace, file),
   }
   return tracePage(trace, load)

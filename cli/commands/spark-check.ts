@@ -3,7 +3,7 @@ import { CHECK_MODES, checkPlan } from '../../runner/check/index.js'
 import { varyPlan } from '../../runner/check/vary/index.js'
 import { expandTargets, parseModelSpecifier } from '../../runner/loading/index.js'
 import type { FlagsOf, OutputFlags } from '../../runner/options/index.js'
-import { defaultWorkers, EXIT, expectWritableFolder, UsageError } from '../../runner/platform/index.js'
+import { defaultWorkers, EXIT, UsageError } from '../../runner/platform/index.js'
 import { verifyShard } from '../../runner/sharding/shards/index.js'
 import { type DriverRecord, jobOptionsOf, type SPARK_CHECK_OPTIONS } from '../../runner/sharding/spark/index.js'
 import { reportMerged } from './merge.js'
@@ -27,7 +27,6 @@ async function checkOnSpark(named: readonly string[], given: SparkCheckFlags): P
   const flags = { ...rest, workers: defaultWorkers(), database: false }
   // Report a mistake before Spark starts.
   await (flags.vary ? varyPlan : checkPlan)(words, { ...flags, ...(modelFile === undefined ? {} : { modelFile }) })
-  for (const folder of [flags.out, flags.report]) if (folder !== undefined) expectWritableFolder(folder)
   const options = {
     ...jobOptionsOf(flags, CHECK_MODES),
     memoryLimit: flags.memoryLimit,

@@ -1,6 +1,6 @@
 /** `faultline spark history`: checks one history key by key on Spark, and explains the worst keys. */
-import { dirname, join } from 'node:path'
-import { rememberSecretsIn } from '../../kernel/base/secrets/index.js'
+import { join } from 'node:path'
+import { holdsSecret, rememberSecretsIn } from '../../kernel/base/secrets/index.js'
 import { DEFAULT_TRACE_FOLDER } from '../../runner/counterexamples/index.js'
 import {
   checkNamed,
@@ -17,7 +17,8 @@ import {
   exitCodeOf,
   expectWritableFolder,
   fileNamePart,
-  uniqueNamer,
+  outputNamer,
+  writePieces,
   writeText,
 } from '../../runner/platform/index.js'
 import {
@@ -29,6 +30,7 @@ import {
 import { print, printError, printJson } from '../print.js'
 import { historyText } from '../text/history-text.js'
 import { keyTableText } from '../text/key-table-text.js'
+import { markedAsConverted } from './converted-file.js'
 import { portablePath, submitToSpark } from './spark.js'
 
 type SparkHistoryFlags = FlagsOf<typeof SPARK_HISTORY_OPTIONS> & OutputFlags
@@ -41,7 +43,6 @@ export async function sparkHistoryCommand(paths: readonly string[], flags: Spark
   const { format, out = DEFAULT_TRACE_FOLDER, html, model, split, jsonColumn = [] } = flags
   const options = batchJobOptions(flags)
   expectWritableFolder(out)
-  if (html !== undefined) expectWritableFolder(dirname(html))
   const work = {
     paths,
     format,
@@ -88,11 +89,11 @@ function batchJobOptions(flags: SparkHistoryFlags): object {
 
 /** Writes each explained key as a history of its own, to which the line numbers of its explanation refer. */
 function saveKeyHistories(explained: readonly ExplainedKey[], folder: string): FileOutcome[] {
-  const free = uniqueNamer()
+  const free = outputNamer('conversion')
   return explained.map(({ key, outcome, text }) => {
     if (text === undefined) return outcome
-    const file = join(folder, `${free(`key-${fileNamePart(key)}`)}.jsonl`)
-    writeText(file, text)
+    const file = join(folder, free(folder, `key-${fileNamePart(key)}`))
+    writePieces(file, markedAsConverted([text], 'jsonl'), { isPrivate: holdsSecret(text) })
     return { ...outcome, file }
   })
 }

@@ -1,7 +1,7 @@
 /** `faultline audit --html`: the report as a page, with a page for each counterexample next to it. */
 import { basename, dirname, join } from 'node:path'
 import { catalogue } from '../../properties/index.js'
-import { writeText } from '../../runner/platform/index.js'
+import { outputNamer, writeText } from '../../runner/platform/index.js'
 import {
   type AuditedPromise,
   type AuditPlan,
@@ -62,6 +62,8 @@ async function writeRuns(html: string, sections: readonly AuditSection[]): Promi
     .flatMap(({ groups }) => groups.map((group) => group[0]!))
     .filter(({ answer }) => answer.trace !== undefined)
   const runs = new Map<AuditedPromise, string>()
+  const stem = basename(html).replace(/\.html?$/i, '')
+  const free = outputNamer('page')
   for (const sameName of partitionByKey(broken, ({ promise }) => promise.name))
     for (const [i, audited] of sameName.entries()) {
       const trace = audited.answer.trace!
@@ -74,7 +76,7 @@ async function writeRuns(html: string, sections: readonly AuditSection[]): Promi
         { ...fullReport(trace, property), notes },
         { suite, file: null, key },
       )
-      const name = `${basename(html).replace(/\.html?$/i, '')}.${audited.promise.name}${i === 0 ? '' : `.${i + 1}`}.html`
+      const name = free(dirname(html), `${stem}.${audited.promise.name}${i === 0 ? '' : `.${i + 1}`}`)
       writeText(join(dirname(html), name), reportPage(report, model, pageExports(trace, notes)))
       runs.set(audited, name)
     }

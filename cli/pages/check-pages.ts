@@ -7,7 +7,8 @@ import { editOfTrace, findDurableHint } from '../../runner/causes/index.js'
 import type { CheckRun, TargetOutcome } from '../../runner/check/index.js'
 import { counterexampleNotes } from '../../runner/counterexamples/index.js'
 import { configName } from '../../runner/loading/index.js'
-import { relativeTo, traceName, uniqueNamer, writeText } from '../../runner/platform/index.js'
+import type { SourceFlags } from '../../runner/options/index.js'
+import { type OutputNamer, outputNamer, relativeTo, traceName, writeText } from '../../runner/platform/index.js'
 import type { Trace } from '../../traces/index.js'
 import { codeNotes } from '../../traces/render/index.js'
 import { type DrawnProperties, runsToDraw, unexpectedRuns } from '../text/counterexample-text.js'
@@ -24,8 +25,7 @@ type PageSource = Pick<TargetOutcome, 'target' | 'counterexamples' | 'advice' | 
 
 interface PageContent {
   readonly isOverview: boolean
-  /** False with `--no-source`. */
-  readonly hasSource: boolean
+  readonly flags: SourceFlags
   /**
    * The only trace of a single file whose page gets the model, its source and the hints, which take far longer than the rest. The file may
    * have that page twice, on top and in the index, so the loader is kept. Without this field, every page gets them.
@@ -45,7 +45,7 @@ async function pagePartsWithoutAlternatives(
   trace: Trace,
   property: AnyProperty,
   source: PageSource,
-  { isOverview, hasSource }: PageContent,
+  { isOverview, flags: { hasSource = true, embedData } }: PageContent,
   hasModel: boolean,
 ): Promise<PageParts> {
   const { target, advice } = source
@@ -66,7 +66,7 @@ async function pagePartsWithoutAlternatives(
       trace,
       report,
       { suite, file: reference.file, key: reference.suite },
-      source.code?.get(property.name),
+      { earlier: source.code?.get(property.name), embedData },
     )
   return { report: { ...report, missing: [...report.missing, isOverview ? NO_ALTERNATIVES : NOT_MAIN] } }
 }
@@ -77,10 +77,11 @@ export async function writeCounterexamples(
   folder: string,
   content: PageContent,
   nameOf: (property: string) => string,
+  free: OutputNamer = outputNamer('page'),
 ): Promise<Map<string, string>> {
   const pages = new Map<string, string>()
   for await (const [name, html] of counterexamplePages(source, folder, content)) {
-    const page = `${nameOf(name)}.html`
+    const page = free(folder, nameOf(name))
     pages.set(name, page)
     writeText(join(folder, page), html)
   }
@@ -122,7 +123,7 @@ async function counterexamplePage(
   const parts = once(() => pagePartsWithoutAlternatives(relocated, property, source, content, hasModel))
   const model = { suite: target.suite, file: target.reference.file, key: target.reference.suite }
   const sources = once(async () => (content.isOverview ? undefined : (await sourcesWithCode(relocated, model)).sources))
-  const loader = main?.loader ?? { parts, sources, hasSource: content.hasSource }
+  const loader = main?.loader ?? { parts, sources, hasSource: content.flags.hasSource ?? true }
   if (main !== undefined) main.loader = loader
   return tracePage(relocated, loader, index)
 }
@@ -136,7 +137,7 @@ export async function singlePage(
   run: CheckRun,
   isOverview: boolean,
   drawn: DrawnProperties,
-  hasSource = true,
+  flags: SourceFlags,
 ): Promise<string> {
   const culprit = onlyCulprit(run)
   const nameIn = (outcome: TargetOutcome): string | undefined => {
@@ -149,7 +150,7 @@ export async function singlePage(
     ...shownFirst.flatMap((outcome) => outcome.counterexamples.get(nameIn(outcome) ?? '') ?? []),
     ...run.outcomes.flatMap(({ counterexamples }) => [...counterexamples.values()]),
   ]
-  const content = { isOverview, hasSource, main: { trace } }
+  const content = { isOverview, flags, main: { trace } }
   if (culprit === undefined) return selfContainedIndex(folder, run, content)
   const name = nameIn(culprit)
   const hasMore =
@@ -191,17 +192,17 @@ export async function writePages(
   folder: string,
   run: CheckRun,
   isOverview: boolean,
-  hasSource = true,
+  flags: SourceFlags,
 ): Promise<string> {
-  const content = { isOverview, hasSource }
+  const content = { isOverview, flags }
   const { outcomes, witnesses } = run
-  const free = uniqueNamer()
+  const free = outputNamer('page')
   const runs = new Map<TargetOutcome, ReadonlyMap<string, RunLink>>()
   for (const outcome of outcomes) {
     const { target } = outcome
-    const nameOf = (property: string) => free(traceName(target.name, configName(target), property))
+    const nameOf = (property: string) => traceName(target.name, configName(target), property)
     const counterexamples = new Map([...outcome.counterexamples, ...(witnesses.get(outcome) ?? [])])
-    const files = await writeCounterexamples({ ...outcome, counterexamples }, folder, content, nameOf)
+    const files = await writeCounterexamples({ ...outcome, counterexamples }, folder, content, nameOf, free)
     const drawn = [...files].map(
       ([name, file]) => [name, { file, steps: counterexamples.get(name)!.steps.length }] as const,
     )

@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import type { HistoryPage } from '../../checkers/history/page/index.js'
 import { maskData, maskText } from '../../kernel/base/secrets/index.js'
-import { VIEWER, warn } from '../../runner/platform/index.js'
+import { VIEWER } from '../../runner/platform/index.js'
 import type { PageExport } from '../../traces/export/index.js'
 import { propertyTitle } from '../../traces/index.js'
 import { escapeInvisible } from '../../traces/render/index.js'
@@ -28,22 +28,10 @@ export function reportPage(
   overview?: string,
 ): string {
   const whole = buildReportPage(report, model, exports)
-  if (model === undefined || whole.length <= PAGE_MAX) {
-    warnAboutDataFiles(model?.dataFiles ?? [])
+  if (model === undefined || whole.length <= PAGE_MAX)
     return overview === undefined ? whole : buildReportPage(report, model, exports, overview)
-  }
   const missing = `${NO_MODEL_NOTICE}: with it, this page would be longer than ${PAGE_MAX / 1e6} MB; \`faultline explore\` has it.`
   return buildReportPage({ ...report, missing: [...report.missing, missing] }, undefined, exports, overview)
-}
-
-/** The pages of a suite share one list, and so one warning. */
-const announced = new WeakSet<readonly string[]>()
-
-/** They may hold private data that does not look like a secret. */
-function warnAboutDataFiles(files: readonly string[]): void {
-  if (files.length === 0 || announced.has(files)) return
-  announced.add(files)
-  warn(`the page embeds ${files.join(', ')} with the model; --no-source leaves the model out`)
 }
 
 export const NO_MODEL_NOTICE = 'No other steps can be taken in this page, since the model is not in it'

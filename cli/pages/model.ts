@@ -7,6 +7,7 @@ import { implementationOf } from '../../kernel/index.js'
 import type { Suite } from '../../properties/index.js'
 import { isAssertionsProperty } from '../../properties/internal.js'
 import type { ProtocolReference } from '../../runner/loading/index.js'
+import { warn } from '../../runner/platform/index.js'
 import { maskTrace, type Trace } from '../../traces/index.js'
 import type { Stepper, StepperOffer } from '../../traces/report/index.js'
 import { bundleModel } from './bundle.js'
@@ -22,6 +23,7 @@ export async function embedModel(
   trace: Trace,
   suite: Suite,
   reference: Pick<ProtocolReference, 'file' | 'suite'>,
+  embedData = false,
 ): Promise<PageModel | { readonly lacking: string }> {
   if (implementationOf(suite.protocol.definition)) return { lacking: 'an implementation cannot run in a page' }
   if (suite.protocol.definition.runtime !== undefined) return { lacking: 'a simulated program runs only in Node' }
@@ -30,6 +32,7 @@ export async function embedModel(
   const { script, dataFiles, lacking } = await bundleModel(reference)
   if (script === undefined) return { lacking }
   if (maskTrace(trace) !== trace) return { lacking: 'its run holds what looks like a secret' }
+  if (dataFiles.length > 0 && !embedData) return { lacking: withheldData(dataFiles) }
   const begin = {
     setting: settingOfTrace(suite, trace),
     path: trace.steps.map(({ event }) => event),
@@ -38,6 +41,17 @@ export async function embedModel(
   const model = { script, dataFiles, begin }
   const problem = await verifyInSandbox(model, trace)
   return problem === undefined ? model : { lacking: problem }
+}
+
+/** The pages of a suite share one list, and so one warning. */
+const announced = new WeakSet<readonly string[]>()
+
+/** A data file may be private without looking like a secret, and a bundle also has the rows that the model never reads. */
+function withheldData(files: readonly string[]): string {
+  const reason = `it imports ${files.join(', ')}, which may be private; \`--embed-data\` includes the model with that data`
+  if (!announced.has(files)) warn(`the page is written without the model, because ${reason}`)
+  announced.add(files)
+  return reason
 }
 
 /** Number of steps to verify. A missing browser API is expected to show up within these. */

@@ -6,7 +6,8 @@ import { unexercisedWarnings } from '../../runner/check/wording/index.js'
 import type { ExhaustContext, ExhaustOutcome } from '../../runner/exhaust/index.js'
 import { truncateForPage } from '../../runner/history/page/index.js'
 import { configName } from '../../runner/loading/index.js'
-import { fileNamePart, uniqueNamer, writeText } from '../../runner/platform/index.js'
+import type { SourceFlags } from '../../runner/options/index.js'
+import { fileNamePart, writeText } from '../../runner/platform/index.js'
 import type { RunSummary } from '../../runner/summary/index.js'
 import { propertyTitle } from '../../traces/index.js'
 import { withCommas } from '../../traces/render/index.js'
@@ -21,15 +22,14 @@ export async function writeSpacePages(
   outcome: ExhaustOutcome,
   context: ExhaustContext,
   { verdict }: RunSummary,
-  hasSource = true,
+  flags: SourceFlags,
 ): Promise<void> {
   const { target, report, properties, outline } = outcome
   const style = styleOf({ color: false })
-  const free = uniqueNamer()
   const stem = basename(html).replace(/\.html?$/i, '')
   // Counterexample pages share the main page's name as a prefix.
-  const nameOf = (property: string) => free(`${stem}.${fileNamePart(property)}`)
-  const pages = await writeCounterexamples(outcome, dirname(html), { isOverview: false, hasSource }, nameOf)
+  const nameOf = (property: string) => `${stem}.${fileNamePart(property)}`
+  const pages = await writeCounterexamples(outcome, dirname(html), { isOverview: false, flags }, nameOf)
   const unexercised = unexercisedWarnings(outcome).map((message) => ['warning', message] as const)
   const page: SpacePage = {
     kind: 'space',

@@ -6,6 +6,7 @@ import { isHistoryProperty, isScript } from '../../kernel/base/property-kinds/in
 import { ModelError } from '../../kernel/index.js'
 import { codeOfTrace, pageNamer } from '../../runner/causes/index.js'
 import { modelOf, notesOnTrace, replayOnModel, type TracedModel } from '../../runner/counterexamples/index.js'
+import type { SourceFlags } from '../../runner/options/index.js'
 import { UsageError } from '../../runner/platform/index.js'
 import { systemOf, type Trace, type TraceCode } from '../../traces/index.js'
 import { codeNotes, type Note } from '../../traces/render/index.js'
@@ -56,9 +57,13 @@ export interface PageParts {
 }
 
 /** `file` is the path of the trace. Embeds the model if it still matches the trace and can run in a browser. */
-export async function partsOfFile(trace: Trace, file: string, hasSource = true): Promise<PageParts> {
+export async function partsOfFile(
+  trace: Trace,
+  file: string,
+  { hasSource = true, embedData }: SourceFlags = {},
+): Promise<PageParts> {
   const { report, model } = await buildReport(trace, file, undefined, hasSource)
-  return model === undefined || !hasSource ? { report } : withModel(trace, report, model)
+  return model === undefined || !hasSource ? { report } : withModel(trace, report, model, { embedData })
 }
 
 /** If the model is missing or has changed, the report lists what it cannot show. */
@@ -105,12 +110,18 @@ async function buildReport(trace: Trace, file: string, modelFile: string | undef
   return { report: full, model: modelMatches ? model : undefined }
 }
 
+interface ModelOptions {
+  /** The code of the trace, as far as the check has found it. */
+  readonly earlier?: TraceCode | undefined
+  readonly embedData?: boolean | undefined
+}
+
 /** Adds the model and its source to a report, or the reason why the model cannot be embedded. */
 export async function withModel(
   trace: Trace,
   unsourced: Report,
   { suite, file, key }: Pick<TracedModel, 'suite' | 'file' | 'key'>,
-  earlier?: TraceCode,
+  { earlier, embedData }: ModelOptions = {},
 ): Promise<PageParts> {
   const { sources, notes = [] } = await sourcesWithCode(trace, { suite, file, key }, earlier)
   const report: Report = {
@@ -118,7 +129,7 @@ export async function withModel(
     ...(sources ? { sources } : !CAN_LOCATE_SOURCE && { missing: [...unsourced.missing, NO_SOURCE] }),
     ...(notes.length > 0 && { notes: [...(unsourced.notes ?? []), ...notes] }),
   }
-  const model = await embedModel(trace, suite, { file, suite: key })
+  const model = await embedModel(trace, suite, { file, suite: key }, embedData)
   if (!('lacking' in model)) return { report, model }
   return { report: { ...report, missing: [...report.missing, `${NO_MODEL_NOTICE}: ${model.lacking}.`] } }
 }

@@ -108,7 +108,7 @@ function searchExtent(
 ): Extent {
   const { report, target, properties } = outcome
   const time = report === undefined ? '' : `, in ${outcome.seconds.toFixed(1)} s`
-  const resume = isResumable && argv ? [resumeStep(argv, outcome.isOverMemoryLimit === true)] : undefined
+  const resume = isResumable && argv ? [resumeStep(argv, outcome.isOverMemoryLimit === true, report?.end)] : undefined
   const checked = [[...extentPhrases(outcome, false), ...laterStatesText(outcome.laterSearches)].join(', ') + time]
   if (report === undefined || isRefused(report))
     return { scope: [], assumes: [], checked, notChecked: [], next: resume ?? [] }

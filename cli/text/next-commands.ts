@@ -45,11 +45,16 @@ export function withAnomaliesStep(
   return [...kept.slice(0, 1), pointer, ...kept.slice(1)]
 }
 
-/** A checkpoint fits only the search that wrote it, so the command repeats every argument. */
-export const resumeStep = (argv: readonly string[], needsMemory: boolean): NextStep => ({
-  purpose: needsMemory ? 'raise --memory-limit, and continue' : 'continue',
-  command: faultlineCommand(...argv.filter((word) => word !== '--resume'), '--resume'),
-})
+/** A checkpoint fits only the search that wrote it, so the command repeats every argument, except for a limit that was reached. */
+export function resumeStep(argv: readonly string[], needsMemory: boolean, end: string | undefined): NextStep {
+  const limit = end === 'states' || end === 'depth' ? `--${end}` : undefined
+  const isLimit = (word: string, i: number): boolean =>
+    limit !== undefined && (word.split('=')[0] === limit || argv[i - 1] === limit)
+  return {
+    purpose: needsMemory ? 'raise --memory-limit, and continue' : 'continue',
+    command: faultlineCommand(...argv.filter((word, i) => word !== '--resume' && !isLimit(word, i)), '--resume'),
+  }
+}
 
 /** Of several configurations, the first stands for all. `undrawn` are the targets whose expected violations the report only counts. */
 export function nextSteps(

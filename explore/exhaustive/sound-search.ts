@@ -165,9 +165,10 @@ class SoundSearch<Attempt extends SearchAttempt> {
     const { checkpoints } = this.options
     const dropped = this.#dropped
     if (checkpoints === undefined) return undefined
-    if (dropped.length === 0) return { last, rejudges: this.#rejudges, offer: (take) => checkpoints.offer(take) }
+    if (dropped.length === 0)
+      return { last, rejudges: this.#rejudges, offer: (take, cut) => checkpoints.offer(take, cut) }
     const annotate = (taken: Checkpoint): Checkpoint => ({ ...taken, progress: { ...taken.progress, dropped } })
-    return { last, offer: (take) => checkpoints.offer(() => annotate(take())) }
+    return { last, offer: (take, cut) => checkpoints.offer(() => annotate(take()), cut) }
   }
 }
 

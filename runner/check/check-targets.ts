@@ -83,7 +83,9 @@ export async function checkTargets(
   const outcomes = targets.map(finalOutcomeOf)
   const failedWorlds = worlds.flatMap(({ failure }) => failure ?? [])
   throwUnlessReported([...outcomes, ...failedWorlds], checkPlan)
-  const updated = outcomes.map((outcome, i) => updateAfterCheck(outcome, saved.get(planned[i]!.target) ?? []))
+  const updated = planned.map(({ target, plan }, i) =>
+    updateAfterCheck(outcomes[i]!, saved.get(target) ?? [], { plan, isStopped: stop.reason() !== undefined }),
+  )
   return [...updated.map((outcome) => worlds.reduce((each, search) => search.addTo(each), outcome)), ...failedWorlds]
 }
 

@@ -83,6 +83,7 @@ export const CHECK_MODES = defineModes({
 
     html: { in: ['default', 'show', 'path'], refusedIn: { shard: WRITTEN_BY_MERGE, vary: true, against: true } },
     hasSource: ALL_MODES,
+    embedData: ALL_MODES,
     report: { in: ['default', 'show', 'path'], refusedIn: { shard: WRITTEN_BY_MERGE, vary: true, against: true } },
     junit: { in: ['default', 'path'], refusedIn: { shard: WRITTEN_BY_MERGE, vary: true, against: true, show: true } },
     out: { in: ['default', 'vary', 'against', 'show', 'path'], refusedIn: { shard: WRITTEN_BY_MERGE } },

@@ -16,7 +16,7 @@ import { type FlagsOf, flagOnly, inGroup, option } from '../options/declare.js'
 import { accepting, isLosslessJson, type OptionType, optionTypes, parseJsonOrText } from '../options/option-types.js'
 import { PHASE_BUDGETS } from './budgets.js'
 
-const { boolean, duration, file, folder, integer, oneOf, pathAs, text } = optionTypes
+const { boolean, duration, folderWith, integer, oneOf, outputFile, pathAs, text } = optionTypes
 
 export const RUNS_DEFAULT: number = PHASE_BUDGETS.runs.default
 
@@ -100,8 +100,8 @@ export const CHECK_OPTIONS = {
   ...inGroup('Files', {
     ...PAGE_OPTION,
     ...SOURCE_OPTION,
-    report: flagOnly(folder, 'write an HTML index, and one page per counterexample'),
-    junit: flagOnly(file, 'write JUnit XML', { see: 'start/checking-a-model.md#junit' }),
+    report: flagOnly(folderWith({ 'index.html': 'page' }), 'write an HTML index, and one page per counterexample'),
+    junit: flagOnly(outputFile('junit'), 'write JUnit XML', { see: 'start/checking-a-model.md#junit' }),
     ...TRACE_FILE_OPTIONS,
   }),
   ...inGroup('Repeating one run', {

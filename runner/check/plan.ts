@@ -9,7 +9,6 @@ import { resolveProject } from '../loading/project-groups.js'
 import type { CheckFileOutput } from '../loading/project-result.js'
 import { allTargets, resolveTargetGroups, type Target, type TargetGroup } from '../loading/targets.js'
 import { UsageError } from '../platform/errors.js'
-import { expectWritableFolder } from '../platform/files.js'
 import { type GroupPlans, groupPlans, largestPlan } from './group-plans.js'
 import type { CheckFlags, ShardFindings } from './options.js'
 import { planDigest } from './plan-digest.js'
@@ -47,7 +46,6 @@ export async function checkPlan(words: readonly string[], flags: CheckFlags): Pr
   const isOverview = words.length === 0
   if (isOverview && (flags.config !== undefined || flags.property !== undefined || flags.modelFile !== undefined))
     throw new UsageError('expected a target with --config, --property and --model-file, got none')
-  for (const folder of [flags.out, flags.report]) if (folder !== undefined) expectWritableFolder(folder)
   const { resolved: named, checkFiles } = await resolveGroups(words, flags)
   const { workload } = flags
   const prepare = (target: Target): Target => ({ ...separateLiveness(target), ...(workload && { workload }) })

@@ -1,6 +1,5 @@
 /** Selects the claims to check, and plans each check as the command that a user would type for it. */
-import { statSync } from 'node:fs'
-import { dirname, relative } from 'node:path'
+import { relative } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { shownNames, textOrJson } from '../../kernel/base/index.js'
 import { type Claim, claims, type ModelCheck } from '../../properties/claims/index.js'
@@ -12,22 +11,10 @@ import { parseModelSpecifier } from '../loading/model-specifier.js'
 import type { Target } from '../loading/targets.js'
 import { SEED_DEFAULT } from '../options/across-commands.js'
 import { UsageError, unknownName } from '../platform/errors.js'
-import { expectWritableFolder } from '../platform/files.js'
 import { PACKAGE } from '../platform/package-paths.js'
-import type { ClaimsFlags } from './options.js'
 
 /** Validates the input up front, because checking takes about a minute. */
-export function claimsPlan(id: string | undefined, { html }: Pick<ClaimsFlags, 'html'>): readonly Claim[] {
-  expectPageFile(html)
-  return id === undefined ? claims : [claimNamed(id)]
-}
-
-export function expectPageFile(html: string | undefined): void {
-  if (html === undefined) return
-  expectWritableFolder(dirname(html))
-  if (statSync(html, { throwIfNoEntry: false })?.isDirectory())
-    throw new UsageError(`expected a file with --html, got the folder ${html}`)
-}
+export const claimsPlan = (id: string | undefined): readonly Claim[] => (id === undefined ? claims : [claimNamed(id)])
 
 function claimNamed(id: string): Claim {
   const typed = id.trim().toLowerCase()

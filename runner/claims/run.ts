@@ -13,7 +13,7 @@ export function runClaims(
   pool: WorkerPool,
   onProgress: (progress: RunProgress) => void,
 ): Promise<JudgedClaim[]> {
-  const makePlan = async () => claimsPlan(id, flags)
+  const makePlan = async () => claimsPlan(id)
   return withinLimit(pool, [], flags, makePlan, (chosen, stop) =>
     judgeClaims(chosen, { pool, stop, seed: flags.seed }, (done, total) => onProgress({ done, total })),
   )

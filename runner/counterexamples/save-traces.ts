@@ -4,20 +4,22 @@ import { dirname, join, relative } from 'node:path'
 import { isScript } from '../../kernel/base/property-kinds/index.js'
 import { holdsSecret } from '../../kernel/base/secrets/index.js'
 import { formatTrace, rememberSecretsInTrace, type Trace } from '../../traces/index.js'
-import { DATABASE_FOLDER, saveEntry } from '../check/saved-failures/entries.js'
+import { privacyOf, saveEntry } from '../check/saved-failures/entries.js'
 import { savedFailureFile, type TargetOutcome } from '../check/target-outcome.js'
 import { configName } from '../loading/targets.js'
 import { warn } from '../platform/environment.js'
 import { UsageError } from '../platform/errors.js'
-import { relativeTo, traceName, uniqueNamer } from '../platform/file-names.js'
-import { writeText } from '../platform/files.js'
+import { relativeTo, traceName } from '../platform/file-names.js'
+import { isSameFile } from '../platform/file-status.js'
+import { DATABASE_FOLDER, writeText } from '../platform/files.js'
+import { type OutputNamer, outputNamer } from '../platform/output-names.js'
 import { warnAboutSecretIn } from '../platform/secrets.js'
 
 /** The default folder for counterexamples that do not enter the example database. */
 export const DEFAULT_TRACE_FOLDER = 'faultline-traces'
 
 export interface SaveOptions {
-  /** The folder for all traces. */
+  /** The folder for all traces. Those that enter the database are also written there. */
   readonly out?: string | undefined
   /** Without `out`, the folder for traces that do not enter the database. If absent, they are not written. */
   readonly defaultOut?: string | undefined
@@ -37,7 +39,7 @@ type Outcome = Pick<TargetOutcome, 'target' | 'counterexamples' | 'saved'> & {
  */
 export function traceSaver(
   { out, defaultOut, isOverview, database }: SaveOptions,
-  free = uniqueNamer(),
+  free: OutputNamer = outputNamer('trace'),
 ): (outcome: Outcome) => Map<string, string> {
   const folder = out ?? defaultOut
   const paths = new WeakMap<Trace, string | undefined>()
@@ -45,7 +47,8 @@ export function traceSaver(
     const saved = new Map<string, string>()
     for (const [property, trace] of outcome.counterexamples) {
       // The run of a script is found again whenever it is checked.
-      if (paths.has(trace) || (out === undefined && isScript(trace.property))) continue
+      const isOfScript = isScript(trace.property)
+      if (paths.has(trace) || (out === undefined && isOfScript)) continue
       const isExpected = outcome.properties.find(({ name }) => name === property)?.expected !== 'holds'
       const known = savedFailureFile(outcome.saved, property)
       if (out === undefined && known !== undefined && trace.lasso === undefined) saved.set(property, known)
@@ -53,18 +56,20 @@ export function traceSaver(
       const name = traceName(outcome.target.name, configName(outcome.target), property)
       // Even if no file is written, this makes the secrets known to the reports.
       rememberSecretsInTrace(trace)
-      try {
-        if (out === undefined && !isExpected && database && trace.verdict === undefined)
-          saved.set(property, known ?? saveEntry(entryOf(trace, outcome.target), name))
-        // Scripts expect a lasso in the trace folder, so it goes to both.
-        if (folder !== undefined && (!saved.has(property) || trace.lasso !== undefined))
-          saved.set(property, writeTrace(join(folder, `${free(name)}.json`), trace))
-        if (saved.has(property) && holdsSecret(trace)) warnAboutSecretIn(saved.get(property)!)
-      } catch (error) {
-        // An unwritable default folder must not cost the counterexample.
-        if (out !== undefined || !(error instanceof UsageError)) throw error
-        warn(`${error.message} (--out <dir> names another folder)`)
-      }
+      const isFailure = database && !isExpected && !isOfScript && trace.verdict === undefined
+      const entry = isFailure
+        ? (known ?? unlessUnwritable(() => saveEntry(entryOf(trace, outcome.target), name), out))
+        : undefined
+      // Scripts expect a lasso in the trace folder, so it goes to both.
+      const wantsCopy = entry === undefined || out !== undefined || trace.lasso !== undefined
+      const write = (): string | undefined =>
+        folder === undefined || !wantsCopy || (entry !== undefined && isSameFile(folder, DATABASE_FOLDER))
+          ? undefined
+          : writeTrace(join(folder, free(folder, name)), trace)
+      const path = (out === undefined ? unlessUnwritable(write, out) : write()) ?? entry
+      if (path === undefined) continue
+      saved.set(property, path)
+      if (holdsSecret(trace)) warnAboutSecretIn(path)
     }
     return new Map(
       [...outcome.counterexamples].flatMap(([property, trace]) => {
@@ -73,6 +78,17 @@ export function traceSaver(
         return path === undefined ? [] : [[property, path] as const]
       }),
     )
+  }
+}
+
+/** A folder that the user did not name must not cost the counterexample. */
+function unlessUnwritable(write: () => string | undefined, out: string | undefined): string | undefined {
+  try {
+    return write()
+  } catch (error) {
+    if (!(error instanceof UsageError)) throw error
+    warn(out === undefined ? `${error.message} (--out <dir> names another folder)` : error.message)
+    return undefined
   }
 }
 
@@ -85,6 +101,7 @@ const entryOf = (trace: Trace, { isWorld }: Outcome['target']): Trace => ({
 
 /** Returns the path, relative to the working directory. */
 export function writeTrace(file: string, trace: Trace): string {
-  writeText(file, formatTrace({ ...trace, modelFile: relativeTo(dirname(file), trace.modelFile) }))
+  const text = formatTrace({ ...trace, modelFile: relativeTo(dirname(file), trace.modelFile) })
+  writeText(file, text, privacyOf(trace))
   return relative('.', file)
 }

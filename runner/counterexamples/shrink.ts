@@ -1,12 +1,14 @@
 /** The implementation of `shrink` that the command line and the library share. */
-import { basename, dirname, join, resolve } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import type { Verdict } from '../../checkers/index.js'
 import { PROOF_STATES } from '../../explore/index.js'
 import type { Trace } from '../../traces/index.js'
 import type { TraceSource } from '../loading/library-arguments.js'
 import { UsageError } from '../platform/errors.js'
 import { firstUnusedName } from '../platform/file-names.js'
+import { isSameFile } from '../platform/file-status.js'
 import { expectWritableFolder } from '../platform/files.js'
+import { isReplaceable } from '../platform/output-kinds.js'
 import { awaitJob } from '../workers/deadline.js'
 import type { ShrinkRequest } from '../workers/messages.js'
 import type { WorkerPool } from '../workers/pool.js'
@@ -57,14 +59,15 @@ export async function runShrink(
   return { output, trace }
 }
 
-/** Maps `name.json` to `name.shrunk.json`, in the same folder or in `out`. Adds a number to avoid overwriting the input. */
+/** Maps `name.json` to `name.shrunk.json`, in the same folder or in `out`. Adds a number to spare the input, or a file that is not a trace. */
 export function shrunkFileName(file: string, { out, inPlace }: ShrinkFlags): string {
   if (inPlace) return file
   const name = basename(file)
     .replace(/\.json$/, '')
     .replace(/\.shrunk(-\d+)?$/, '')
   const pathOf = (free: string): string => join(out ?? dirname(file), `${free}.json`)
-  return pathOf(firstUnusedName(`${name}.shrunk`, (free) => resolve(pathOf(free)) !== resolve(file)))
+  const isFree = (free: string): boolean => !isSameFile(pathOf(free), file) && isReplaceable(pathOf(free), 'trace')
+  return pathOf(firstUnusedName(`${name}.shrunk`, isFree))
 }
 
 async function shrinkInPool(pool: WorkerPool, request: ShrinkRequest, stop: Stop): Promise<Outcome> {

@@ -18,12 +18,15 @@ import {
   type Disk,
   IMAGE_VERSION,
   ModelMismatch,
+  type SearchLimits,
 } from '../../explore/exhaustive/index.js'
+import { holdsSecret, rememberSecretsIn } from '../../kernel/base/secrets/index.js'
 import { reusesTimerName } from '../../kernel/protocol/changes/index.js'
 import { type Cluster, duplicatesOnFifoLinks } from '../../kernel/system/index.js'
 import { UsageError } from '../platform/errors.js'
 import { writeBytes } from '../platform/files.js'
 import { PACKAGE } from '../platform/package-paths.js'
+import { removeAbandonedFiles, temporaryFileOf, tryRemove } from '../platform/temporary-files.js'
 import type { CheckpointRequest } from './plan.js'
 
 const CHECKPOINT_FILE = 'search.checkpoint'
@@ -60,6 +63,10 @@ const CORRECTIONS: readonly { readonly affects: (cluster: Cluster) => boolean; r
  */
 const INTERVAL_MIN_MS = 1_000
 const INTERVAL_FACTOR = 20
+/** A stopped search has little time to report. If writing takes longer than this, it leaves only its last periodic checkpoint. */
+const STOP_WRITE_MAX_MS = 500
+/** The name that earlier releases gave to a checkpoint while they wrote it. */
+const FORMER_TEMPORARY_NAME = /^search\.checkpoint\.(\d+)\.tmp$/
 
 interface Header {
   readonly format: typeof FORMAT
@@ -94,6 +101,7 @@ export function openCheckpointStore(
 ): Checkpoints {
   const file = join(folder, CHECKPOINT_FILE)
   const name = JSON.stringify(search)
+  removeUnfinishedWrites(folder)
   if (!isResumed && existsSync(file))
     throw new UsageError(
       `expected a folder without a checkpoint, got ${folder}, which has one (resume it with --resume, or remove ${file})`,
@@ -101,12 +109,15 @@ export function openCheckpointStore(
   const saved = isResumed ? read(file, name, disk, model) : {}
   const freeTimers = model.cluster?.().budgets.freeTimers
   let nextWriteAt = isEager ? 0 : performance.now() + INTERVAL_MIN_MS
-  const offer: Checkpoints['offer'] = (take) => {
+  let lastWriteMs = 0
+  const offer: Checkpoints['offer'] = (take, cut) => {
     const begin = performance.now()
-    if (begin < nextWriteAt) return
+    const isFinal = cut !== undefined && (cut !== 'stop' || lastWriteMs < STOP_WRITE_MAX_MS)
+    if (begin < nextWriteAt && !isFinal) return
     write(file, { search: name, ...(freeTimers && { freeTimers }) }, take(), disk)
     const end = performance.now()
-    if (!isEager) nextWriteAt = end + Math.max(INTERVAL_MIN_MS, INTERVAL_FACTOR * (end - begin))
+    lastWriteMs = end - begin
+    if (!isEager) nextWriteAt = end + Math.max(INTERVAL_MIN_MS, INTERVAL_FACTOR * lastWriteMs)
   }
   return { offer, ...saved }
 }
@@ -144,8 +155,17 @@ export function withCheckpointMismatchError<T>(search: () => T): T {
 
 export const hasCheckpoint = (folder: string): boolean => existsSync(join(folder, CHECKPOINT_FILE))
 
-export const removeCheckpoint = ({ folder }: CheckpointRequest): void =>
+export function removeCheckpoint({ folder }: CheckpointRequest): void {
   rmSync(join(folder, CHECKPOINT_FILE), { force: true })
+  removeUnfinishedWrites(folder)
+}
+
+/** They are as large as a checkpoint. One with our own id is from a killed process too, as in a container that was restarted. */
+function removeUnfinishedWrites(folder: string): void {
+  tryRemove(temporaryFileOf(join(folder, CHECKPOINT_FILE)))
+  removeAbandonedFiles(folder)
+  removeAbandonedFiles(folder, FORMER_TEMPORARY_NAME)
+}
 
 const version = (): string => (JSON.parse(readFileSync(PACKAGE, 'utf8')) as { version: string }).version
 
@@ -153,7 +173,7 @@ const imageVersionOf = ({ imageVersion, madeBy }: Header): number =>
   imageVersion ?? (madeBy === UNVERSIONED_RELEASE ? 1 : 0)
 
 /**
- * Says how the search of a checkpoint differs from the current one, apart from the code of a simulated program.
+ * Says how the search of a checkpoint differs from the current one, apart from its limits and the code of a simulated program.
  *
  * - `properties`: only their lists of properties differ.
  * - `reductions`: so do the reductions, whose default depends on the properties.
@@ -162,7 +182,9 @@ const imageVersionOf = ({ imageVersion, madeBy }: Header): number =>
  */
 function compareSearches(saved: string, current: string): 'same' | 'properties' | 'reductions' | 'model' | 'request' {
   const [a, b] = [JSON.parse(saved), JSON.parse(current)] as [Record<string, unknown>, Record<string, unknown>]
-  const differing = Object.keys({ ...a, ...b }).filter((key) => key !== 'program' && !isDeepStrictEqual(a[key], b[key]))
+  const differing = Object.keys({ ...a, ...b }).filter(
+    (key) => !['program', 'limits'].includes(key) && !isDeepStrictEqual(a[key], b[key]),
+  )
   if (differing.length === 0) return 'same'
   if (differing.includes('properties') && differing.every((key) => key === 'properties' || key === 'reductions'))
     return differing.includes('reductions') ? 'reductions' : 'properties'
@@ -170,6 +192,16 @@ function compareSearches(saved: string, current: string): 'same' | 'properties' 
   const [before, after] = [fieldsOf(a.config), fieldsOf(b.config)]
   const hasOtherFields = before !== undefined && after !== undefined && before !== after
   return differing.every((key) => key === 'properties' || (key === 'config' && hasOtherFields)) ? 'model' : 'request'
+}
+
+/** The stored states do not depend on the limits, so those may change, unless the search has already passed a new one. */
+function allowsLimitsOf(search: string, { search: saved, progress }: Header): boolean {
+  const limitsOf = (text: string): SearchLimits => (JSON.parse(text) as { limits?: SearchLimits }).limits ?? {}
+  const [before, now] = [limitsOf(saved), limitsOf(search)]
+  if (progress.cut !== undefined) return isDeepStrictEqual(before, now)
+  const allows = (limit: 'depth' | 'states', reached: number): boolean =>
+    now[limit] === before[limit] || (now[limit] ?? Infinity) > reached
+  return allows('depth', progress.levels.length - 1) && allows('states', progress.judged)
 }
 
 const programOf = (search: string): unknown => (JSON.parse(search) as { program?: string }).program
@@ -212,7 +244,10 @@ function write(
     yield Buffer.from(`${JSON.stringify(header)}\n`)
     yield* all()
   }
-  writeBytes(file, whole())
+  // The images hold only the ids of values, but the header has the configuration.
+  const search: unknown = JSON.parse(identity.search)
+  rememberSecretsIn(search)
+  writeBytes(file, whole(), { isPrivate: holdsSecret(search) })
 }
 
 function digestOf(chunks: Iterable<Uint8Array>): string {
@@ -254,6 +289,12 @@ function read(
     const difference = compareSearches(value.search, search)
     if (difference === 'request' || (difference === 'model' && !isOtherVersion))
       throw new UsageError(`expected a checkpoint of this search, ${search}, got one of ${value.search} in ${file}`)
+    if (!allowsLimitsOf(search, value))
+      throw new UsageError(
+        value.progress.cut === undefined
+          ? `expected limits beyond the ${value.progress.judged} states and the depth of ${value.progress.levels.length - 1} that ${file} has reached: raise or remove --states and --depth`
+          : `expected the limits of ${value.search}, because ${file} was written after one of them was reached`,
+      )
     const size = value.lengths.reduce((sum, each) => sum + each, length)
     if (statSync(file).size !== size) throw damaged(`it has ${statSync(file).size} bytes, and should have ${size}`)
     const setAside = (reason: string): string => {

@@ -23,7 +23,7 @@ export function createSpillFile(folder: string, memoryLimitBytes: number): Disk 
   let descriptor: number
   try {
     makeFolder(folder)
-    descriptor = openSync(file, 'w+')
+    descriptor = openSync(file, 'w+', 0o600)
     unlinkSync(file)
   } catch (error) {
     throw new UsageError(`expected --disk with a folder to write to, got ${folder}: ${(error as Error).message}`)

@@ -34,7 +34,7 @@ export interface ExhaustContext {
   readonly effectiveScope?: string | undefined
   /** The lines of the user's model that never ran. */
   readonly unreached?: LineCoverage | undefined
-  /** Whether the search was interrupted, and has left a checkpoint. */
+  /** Whether the search was interrupted or reached a limit, and has left a checkpoint. */
   readonly isResumable?: boolean
   /** The arguments of the command line that ran the search. */
   readonly argv?: readonly string[]

@@ -66,6 +66,7 @@ export const EXHAUST_MODES = defineModes({
       refusedIn: { symbolic: 'the page shows states by depth; `faultline show` draws a saved counterexample' },
     },
     hasSource: ALL_MODES,
+    embedData: ALL_MODES,
     out: ALL_MODES,
     database: ALL_MODES,
   },

@@ -10,7 +10,7 @@ import {
 import { described, type FlagsOf, inGroup, option } from '../options/declare.js'
 import { type OptionType, optionTypes } from '../options/option-types.js'
 
-const { boolean, folder, integer, memory, oneOf, text } = optionTypes
+const { boolean, folder, folderWith, integer, memory, oneOf, text } = optionTypes
 
 /** Parses `obsolete`, `symmetry`, both with a comma, `all` or `none`; undefined for anything else. */
 function parseReductions(value: unknown): Reductions | undefined {
@@ -75,7 +75,10 @@ export const EXHAUST_OPTIONS = {
     memoryLimit: option(memory, 'memory of the search, such as 2g', { defaultText: '70% of the machine' }),
   }),
   ...inGroup('Long searches', {
-    checkpoint: option(folder, 'save the search in this folder periodically, so that it can be resumed'),
+    checkpoint: option(
+      folderWith({ 'previous.checkpoint': 'checkpoint' }),
+      'save the search in this folder periodically, so that it can be resumed',
+    ),
     /** Resume the search that is saved in `checkpoint`. */
     resume: option(boolean, 'resume the search saved in the --checkpoint folder'),
     disk: option(folder, 'move states to this folder when memory is full', {

@@ -17,7 +17,6 @@ import { hasShippedExpectation } from '../loading/shipped-expectations.js'
 import { expectedViolationReason, namedTarget, type Target } from '../loading/targets.js'
 import { inapplicableOptions } from '../options/modes.js'
 import { UsageError } from '../platform/errors.js'
-import { expectWritableFolder } from '../platform/files.js'
 import { type ScriptPlan, scriptPlan } from '../scripts/index.js'
 import { EXHAUST_MODES } from './modes.js'
 import type { ExhaustFlags } from './options.js'
@@ -86,7 +85,6 @@ const needsExplicit = (flags: ExhaustFlags): boolean => inapplicableOptions(EXHA
 
 export async function searchPlan(word: string, given: ExhaustFlags): Promise<SearchPlan> {
   const flags = given.show === undefined ? given : { ...given, property: given.show }
-  if (flags.out !== undefined) expectWritableFolder(flags.out)
   const target = await searchedTarget(word, flags)
   const shown = flags.show === undefined ? undefined : (target.properties[0] ?? target.scripts?.[0])
   if (shown !== undefined && !isReachability(shown))
@@ -201,7 +199,7 @@ function planTargetSearch(target: Target, flags: ExhaustFlags, shown?: string): 
       outline: flags.html !== undefined,
       workers: flags.workers,
       checkpoint: checkpointRequest(flags),
-      disk: diskFolder(flags),
+      disk: flags.disk && resolve(flags.disk),
     },
   }
 }
@@ -227,13 +225,5 @@ function checkpointRequest({ checkpoint, resume = false }: ExhaustFlags): Checkp
       throw new UsageError('expected --resume with the folder of the checkpoint (--checkpoint <dir>), got none')
     return undefined
   }
-  expectWritableFolder(checkpoint)
   return { folder: resolve(checkpoint), isResumed: resume }
-}
-
-/** Validates `--disk` and returns its absolute path. */
-function diskFolder({ disk }: ExhaustFlags): string | undefined {
-  if (disk === undefined) return undefined
-  expectWritableFolder(disk)
-  return resolve(disk)
 }

@@ -14,7 +14,7 @@ import type { FailingFaults } from '../check/wording/unchecked.js'
 import { type AdviceFilter, addAdvice } from '../counterexamples/advice.js'
 import { traceSaver } from '../counterexamples/save-traces.js'
 import { currentHost } from '../host/index.js'
-import { uniqueNamer } from '../platform/file-names.js'
+import { outputNamer } from '../platform/output-names.js'
 import { findFailingFaults } from '../suggestions/fault-trial.js'
 import { type RunSummary, summarise } from '../summary/index.js'
 import type { WorkerPool } from '../workers/pool.js'
@@ -61,7 +61,7 @@ export function searchRunner(
   stop: Stop,
   { onProgress, showsAdvice }: SearchObserver,
 ): (plan: SearchPlan) => Promise<ExhaustRun> {
-  const free = uniqueNamer()
+  const free = outputNamer('trace')
   return async (plan) => {
     const hasRoom = (flags.memoryLimit ?? Infinity) >= LINES_MEMORY_MIN
     // A resumed search cannot name the lines that never ran, because a checkpoint does not say which code was reached.
@@ -98,7 +98,8 @@ export function searchRunner(
 }
 
 async function isResumable({ interrupted, report }: ExhaustOutcome, { checkpoint }: ExhaustFlags): Promise<boolean> {
-  if (checkpoint === undefined || interrupted === undefined || (report?.error ?? report?.failedAssertion) !== undefined)
+  const isUnfinished = interrupted !== undefined || report?.end === 'states' || report?.end === 'depth'
+  if (checkpoint === undefined || !isUnfinished || (report?.error ?? report?.failedAssertion) !== undefined)
     return false
   return (await import('./checkpoints.js')).hasCheckpoint(checkpoint)
 }

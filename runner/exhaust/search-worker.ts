@@ -119,7 +119,7 @@ async function searchOnce(
     if (failedAssertionOf(error) !== undefined) onProgress(exhaustion.report())
     throw error
   }
-  if (checkpoint !== undefined && report.end !== 'stop') removeCheckpoint(checkpoint)
+  if (checkpoint !== undefined && !['stop', 'states', 'depth'].includes(report.end)) removeCheckpoint(checkpoint)
   onProgress(report)
   const counterexamples = new Map(
     propertiesToTrace(report, properties, showsReached).map((name) => [

@@ -6,7 +6,7 @@ import { ALL_MODES, defineModes } from '../options/modes.js'
 import { type OptionType, optionTypes } from '../options/option-types.js'
 import type { PathOrUrl } from '../options/types.js'
 
-const { boolean, file, folder, jsonAs, path, text, textAs } = optionTypes
+const { boolean, folder, jsonAs, outputFile, path, text, textAs } = optionTypes
 
 const specification: OptionType<string, PathOrUrl> = { ...path, word: textAs('specification').word!, recorded: text }
 
@@ -74,7 +74,9 @@ export const HISTORY_MODES = defineModes({
 export const CONVERT_OPTIONS = {
   ...inGroup('Writing', {
     to: flagOnly(textAs('format'), 'the format to write: jsonl or edn', { isRequired: true }),
-    out: flagOnly(file, 'the output file', { defaultText: 'standard output' }),
+    out: flagOnly(outputFile('conversion', { isJudgedByCommand: true }), 'the output file', {
+      defaultText: 'standard output',
+    }),
     pairs: flagOnly(boolean, 'write EDN values as [key value] pairs, like jepsen.independent'),
   }),
   ...inGroup('Reading the history', {

@@ -1,7 +1,6 @@
 /** The implementation of `history` that the command line and the library share. */
 import { type Verdict, worst } from '../../checkers/index.js'
 import type { RunProgress } from '../options/types.js'
-import { expectWritableFolder } from '../platform/files.js'
 import { checkNamed, expectKnown, type HistoryFlags } from './flags.js'
 import { historyJson } from './json.js'
 import { type JudgedHistories, judgeAll } from './judge-all.js'
@@ -29,7 +28,6 @@ export async function runHistory(
   { writesCores, onProgress }: HistoryHooks,
 ): Promise<HistoryRun> {
   expectKnown(flags)
-  if (flags.out !== undefined) expectWritableFolder(flags.out)
   const { outcomes } = await judgeHistories(groupedPaths(files), flags, onProgress)
   return concludeHistories(outcomes, flags.out, writesCores)
 }

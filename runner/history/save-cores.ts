@@ -6,7 +6,9 @@ import { holdsSecret } from '../../kernel/base/secrets/index.js'
 import { warn } from '../platform/environment.js'
 import { UsageError } from '../platform/errors.js'
 import { firstUnusedName } from '../platform/file-names.js'
+import { isSameFile } from '../platform/file-status.js'
 import { writeText } from '../platform/files.js'
+import { isReplaceable } from '../platform/output-kinds.js'
 import { warnAboutSecretIn } from '../platform/secrets.js'
 import type { FileOutcome } from './outcome.js'
 
@@ -20,15 +22,17 @@ const FOLDER = 'faultline-traces'
 export function saveCores(outcomes: readonly FileOutcome[], out: string | undefined): Map<FileOutcome, string> {
   const files = new Map<FileOutcome, string>()
   const taken = new Set<string>()
+  const inputs = outcomes.map(({ file }) => file)
   for (const outcome of outcomes) {
     const part = outcome.core?.text ?? outcome.isolation?.parts[0]?.text
     if (part === undefined) continue
     const text = withOrigin(part, originOf(outcome.file))
-    const file = unusedCorePath(out ?? FOLDER, outcome.file, text, taken)
+    const file = unusedCorePath(out ?? FOLDER, outcome.file, text, taken, inputs)
     try {
-      writeText(file, text)
+      const isPrivate = holdsSecret(text)
+      writeText(file, text, { isPrivate })
       files.set(outcome, relative('.', file))
-      if (holdsSecret(text)) warnAboutSecretIn(relative('.', file))
+      if (isPrivate) warnAboutSecretIn(relative('.', file))
     } catch (error) {
       if (out !== undefined || !(error instanceof UsageError)) throw error
       warn(`${error.message} (--out <dir> names another folder)`)
@@ -41,10 +45,16 @@ export function saveCores(outcomes: readonly FileOutcome[], out: string | undefi
  * Derives a file name from the history's. Different histories with the same name get numeric suffixes, even across
  * commands.
  */
-function unusedCorePath(folder: string, history: string, text: string, taken: Set<string>): string {
+function unusedCorePath(
+  folder: string,
+  history: string,
+  text: string,
+  taken: Set<string>,
+  inputs: readonly string[],
+): string {
   const name = `${nameOf(history) || 'history'}-core`
   const fileOf = (free: string) => join(folder, `${free}.jsonl`)
-  const isFree = (free: string) => !taken.has(free.toLowerCase()) && !belongsToOtherHistory(fileOf(free), history, text)
+  const isFree = (free: string) => !taken.has(free.toLowerCase()) && !mustBeKept(fileOf(free), history, text, inputs)
   const found = firstUnusedName(name, isFree)
   taken.add(found.toLowerCase())
   return fileOf(found)
@@ -56,14 +66,17 @@ const nameOf = (history: string): string =>
     .replace(/\.[A-Za-z]+$/, '')
     .replace(/-core(-\d+)?$/, '')
 
-/** Whether `file` exists and belongs to a different history, so that it must not be overwritten. */
-function belongsToOtherHistory(file: string, history: string, text: string): boolean {
+/** Whether writing `text` to `file` would change an input, a file that is no core, or the core of a different history. */
+function mustBeKept(file: string, history: string, text: string, inputs: readonly string[]): boolean {
   if (!existsSync(file)) return false
+  if (!isReplaceable(file, 'core')) return true
   try {
     const existing = readFileSync(file, 'utf8')
-    return resolve(file) === resolve(history) ? existing !== text : originIn(existing) !== originOf(history)
+    return inputs.some((input) => isSameFile(input, file))
+      ? existing !== text
+      : originIn(existing) !== originOf(history)
   } catch {
-    return false // the write will fail too, and report the error
+    return true
   }
 }
 

@@ -3,7 +3,7 @@ import { defaultWorkers } from '../platform/environment.js'
 import { type FlagsOf, flagOnly, inGroup, libraryOnly, option } from './declare.js'
 import { isNonEmptyText, isPlainObject, type OptionType, optionTypes } from './option-types.js'
 
-const { boolean, duration, file, folder, integer, memory, path, text } = optionTypes
+const { boolean, duration, folder, integer, memory, outputFile, path, text } = optionTypes
 
 export const SEED_DEFAULT = 1
 export const SEED_MAX = 2 ** 31 - 1
@@ -96,7 +96,7 @@ export const LIMIT_OPTIONS = inGroup('Limits', {
 })
 
 export const PAGE_OPTION = inGroup('Files', {
-  html: flagOnly(file, 'also write the report as one HTML page'),
+  html: flagOnly(outputFile('page'), 'also write the report as one HTML page'),
 })
 
 export const SOURCE_OPTION = inGroup('Files', {
@@ -106,7 +106,18 @@ export const SOURCE_OPTION = inGroup('Files', {
     perShard: true,
     see: 'reference/secrets.md',
   }),
+  embedData: flagOnly(
+    boolean,
+    'put the model in pages even if it imports data files, which anyone with a page can read',
+    {
+      perShard: true,
+      see: 'reference/secrets.md',
+    },
+  ),
 })
+
+/** What pages may show of the model. `--no-source` overrides `--embed-data`. */
+export interface SourceFlags extends FlagsOf<typeof SOURCE_OPTION> {}
 
 export const TRACE_FILE_OPTIONS = inGroup('Files', {
   /** Write counterexamples to this folder. Default: no files are written. */

@@ -10,6 +10,7 @@ export {
   SEED_MAX,
   SEED_OPTION,
   SOURCE_OPTION,
+  type SourceFlags,
   TARGET_OPTIONS,
   type TargetFlags,
   TIME_OPTION,
@@ -30,6 +31,7 @@ export {
   option,
   pickOptions,
 } from './declare.js'
+export { expectReplaceable, guardDestinations } from './destinations.js'
 export { asPrinted, libraryCall, parseArgument, parseCall, parseOptions, withDefaults } from './library-call.js'
 export { ALL_MODES, type CommandModes, defineModes, enforceCombinations, enforceModes } from './modes.js'
 export { type OptionType, optionTypes, type WordParser } from './option-types.js'

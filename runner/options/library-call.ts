@@ -12,6 +12,7 @@ import {
   mergeOptions,
   type OptionTable,
 } from './declare.js'
+import { guardDestinations } from './destinations.js'
 import { type CommandModes, enforceCombinations } from './modes.js'
 import { accepting, type OptionParser, optionTypes } from './option-types.js'
 import type { CallOptions, RunProgress } from './types.js'
@@ -91,10 +92,11 @@ export async function libraryCall<Table extends OptionTable, Result>(
   signal?.addEventListener('abort', abort)
   if (signal?.aborted) abort()
   try {
-    const result = await withEnvironment(environment, () => {
+    const result = await withEnvironment(environment, async () => {
       // The default number of workers depends on the environment.
       const flags = withDefaults(table, given)
       enforceCombinations(table, modes, flags)
+      await guardDestinations(table, flags)
       return action(flags, guard(onProgress))
     })
     if (errors.length > 0) throw errors[0]

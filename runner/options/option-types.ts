@@ -1,6 +1,7 @@
 /** The types of option values. Each parses both a value of the library and a word of the command line. */
 import { fileURLToPath } from 'node:url'
 import type { Value } from '../../checkers/history/index.js'
+import type { OutputKind } from '../platform/output-kinds.js'
 import { parseShard, SHARD_SYNTAX, type Shard } from './shard.js'
 import type { Duration, FaultLimits, MemoryLimit, PathOrUrl } from './types.js'
 
@@ -20,6 +21,16 @@ export interface WordParser<Value> {
   readonly error?: string
 }
 
+/** What a command writes at the path that an option names. `destinations.ts` guards it. */
+export type Destination =
+  | {
+      readonly kind: OutputKind
+      /** Only its content can tell whether an existing file is this output, so the command calls `expectReplaceable`. */
+      readonly isJudgedByCommand?: boolean
+    }
+  /** A folder, and those of its files that have fixed names. The others are named by an `OutputNamer`. */
+  | { readonly files: Readonly<Record<string, OutputKind>> }
+
 /** Planners get a `Value`. Callers of the library pass an `Input`. */
 export interface OptionType<Value, Input = Value> extends OptionParser<Value> {
   /** Absent if the flag takes no value. */
@@ -28,6 +39,8 @@ export interface OptionType<Value, Input = Value> extends OptionParser<Value> {
   readonly recorded?: OptionParser<Value>
   /** Converts a value back, for a job on Spark. Default: the value is also an input. */
   toInput?(value: Value): Input
+  /** Present if the value is a path to write to. */
+  readonly destination?: Destination
 }
 
 const DURATION_MS: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 }
@@ -98,6 +111,16 @@ const pathAs = (placeholder: string): OptionType<string, PathOrUrl> => ({
   expected: 'a path or a file URL',
   parse: toPath,
   word: { placeholder, parse: (text) => text || undefined, error: 'Expected a path, got nothing.' },
+})
+
+const outputFile = (kind: OutputKind, { isJudgedByCommand = false } = {}): OptionType<string, PathOrUrl> => ({
+  ...pathAs('file'),
+  destination: { kind, isJudgedByCommand },
+})
+
+const folderWith = (files: Readonly<Record<string, OutputKind>>): OptionType<string, PathOrUrl> => ({
+  ...pathAs('dir'),
+  destination: { files },
 })
 
 /** An array in the library, and a flag that may be repeated on the command line. */
@@ -187,8 +210,9 @@ const shard: OptionType<Shard, never> = {
 export const optionTypes = {
   ...{ boolean, integer, oneOf, duration, memory, faults, bounds, words, shard, textAs, pathAs, jsonAs, listOf },
   text: textAs('name'),
+  /** A path to read. */
   path: pathAs('path'),
-  file: pathAs('file'),
-  folder: pathAs('dir'),
+  /** Paths to write. */
+  ...{ outputFile, folderWith, folder: folderWith({}) },
   object: accepting<Record<string, unknown>>('an object', isPlainObject),
 }

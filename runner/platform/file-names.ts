@@ -21,11 +21,12 @@ export function firstUnusedName(name: string, isFree: (candidate: string) => boo
   }
 }
 
-/** Returns a function that makes names unique by appending a number. */
-export function uniqueNamer(): (name: string) => string {
+/** Returns a function that makes names unique by appending a number. It also skips those that are not `isUsable`. */
+export function uniqueNamer(): (name: string, isUsable?: (candidate: string) => boolean) => string {
   const taken = new Set<string>()
   // Some file systems are case-insensitive.
-  return (name) => firstUnusedName(name, (candidate) => taken.size < taken.add(candidate.toLowerCase()).size)
+  return (name, isUsable = () => true) =>
+    firstUnusedName(name, (candidate) => isUsable(candidate) && taken.size < taken.add(candidate.toLowerCase()).size)
 }
 
 /** Returns a model's path relative to the folder of a trace, with forward slashes. */

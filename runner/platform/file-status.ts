@@ -1,6 +1,6 @@
 /** Queries of the file system that do not throw for a missing or unreachable path. */
 import { realpathSync, type Stats, statSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join, resolve } from 'node:path'
 
 export function statOf(path: string): Stats | undefined {
   try {
@@ -13,6 +13,21 @@ export function statOf(path: string): Stats | undefined {
 export const isRegularFile = (path: string): boolean => statOf(path)?.isFile() === true
 
 export const isFolder = (path: string): boolean => statOf(path)?.isDirectory() === true
+
+/** Whether both paths lead to one existing file, through links of either kind. */
+export function isSameFile(first: string, second: string): boolean {
+  if (statOf(first) === undefined || statOf(second) === undefined) return false
+  // Windows has file ids that a number cannot hold.
+  const [a, b] = [statSync(first, { bigint: true }), statSync(second, { bigint: true })]
+  return a.dev === b.dev && a.ino === b.ino
+}
+
+/** Returns the absolute path without links. The file and its folders need not exist. */
+export function canonicalPath(path: string): string {
+  const absolute = resolve(path)
+  const isResolvable = statOf(absolute) !== undefined || dirname(absolute) === absolute
+  return isResolvable ? realPathOrSelf(absolute) : join(canonicalPath(dirname(absolute)), basename(absolute))
+}
 
 /** Changes on every write to the file. */
 export function fileFingerprint(file: string): string {

@@ -11,16 +11,26 @@ import {
   openSync,
   readFileSync,
   renameSync,
-  rmSync,
   statSync,
   writeFileSync,
   writeSync,
 } from 'node:fs'
-import { dirname, resolve } from 'node:path'
+import { dirname, join, resolve, sep } from 'node:path'
 import { decodeFile } from '../../checkers/history/bytes/index.js'
 import { HistoryError } from '../../checkers/history/index.js'
 import { UsageError } from './errors.js'
-import { isRegularFile, realPathOrSelf } from './file-status.js'
+import { isRegularFile, realPathOrSelf, statOf } from './file-status.js'
+import { removeAbandonedFiles, temporaryFileOf, tryRemove } from './temporary-files.js'
+
+/** The folder of the saved failures, in the working directory. */
+export const DATABASE_FOLDER = '.faultline'
+
+export interface WriteOptions {
+  /** Only the owner may read the file, from its first byte on. */
+  readonly isPrivate?: boolean
+}
+
+const modeOf = ({ isPrivate }: WriteOptions): number => (isPrivate ? 0o600 : 0o666)
 
 /** Reads UTF-8 or UTF-16 text. Throws `UsageError` if the file is unreadable or has another encoding. */
 export function readText(file: string): string {
@@ -36,20 +46,20 @@ export function readText(file: string): string {
 }
 
 /** Writes a file atomically and creates its folder. Throws `UsageError` on failure. */
-export const writeText = (file: string, text: string): void =>
-  writeAtomically(file, (descriptor) => writeFileSync(descriptor, text))
+export const writeText = (file: string, text: string, options: WriteOptions = {}): void =>
+  writeAtomically(file, options, (descriptor) => writeFileSync(descriptor, text))
 
 /** Like `writeText`, but streams its input, which may exceed the maximum string length. */
-export function writePieces(file: string, pieces: Iterable<string>): void {
-  writeAtomically(file, (descriptor) => {
+export function writePieces(file: string, pieces: Iterable<string>, options: WriteOptions = {}): void {
+  writeAtomically(file, options, (descriptor) => {
     // Unlike `writeSync`, this goes on after a short write, and so gets the error.
     for (const piece of inBatches(pieces)) writeFileSync(descriptor, piece)
   })
 }
 
 /** Like `writeText`, but for bytes and with an fsync: after a crash, either the old or the new file exists. */
-export function writeBytes(file: string, parts: Iterable<Uint8Array>): void {
-  writeAtomically(file, (descriptor) => {
+export function writeBytes(file: string, parts: Iterable<Uint8Array>, options: WriteOptions = {}): void {
+  writeAtomically(file, options, (descriptor) => {
     for (const part of parts)
       for (let written = 0; written < part.length; )
         written += writeSync(descriptor, part, written, Math.min(part.length - written, 2 ** 26))
@@ -57,24 +67,35 @@ export function writeBytes(file: string, parts: Iterable<Uint8Array>): void {
   })
 }
 
-/** Returns the path to rename a new file to, which for a link is its target. A pipe or a device has none. */
-function replacedPath(file: string): string | undefined {
-  const entry = lstatSync(file, { throwIfNoEntry: false })
-  if (entry === undefined || entry.isFile() || entry.isDirectory()) return file
-  // A link such as /dev/stdout stands for an open descriptor, which a rename would leave on the old file.
-  const isLinkToFile = !/^\/(dev|proc)\//.test(resolve(file)) && isRegularFile(file)
-  return isLinkToFile ? realPathOrSelf(file) : undefined
+/** Whether `file` is a pipe or a device, or a link such as /dev/stdout, which stands for an open descriptor. */
+export function isStream(file: string): boolean {
+  const status = statOf(file)
+  if (status === undefined || status.isDirectory()) return false
+  return !status.isFile() || (/^\/(dev\/(std|fd\/)|proc\/)/.test(resolve(file)) && lstatSync(file).isSymbolicLink())
 }
 
-/** Writes to a temporary file and renames it over `file`. On failure, `file` is unchanged, unless it is a pipe or a device. */
-function writeAtomically(file: string, write: (descriptor: number) => void): void {
-  let temporary = `${file}.${process.pid}.tmp`
+/** Returns the path to rename a new file to, which for a link is its target. A stream or a dangling link has none. */
+function replacedPath(file: string): string | undefined {
+  const entry = lstatSync(file, { throwIfNoEntry: false })
+  if (entry === undefined || entry.isDirectory()) return file
+  return isRegularFile(file) && !isStream(file) ? realPathOrSelf(file) : undefined
+}
+
+/** Writes to a temporary file and renames it over `file`. On failure, `file` is unchanged, unless it is a stream. */
+function writeAtomically(file: string, options: WriteOptions, write: (descriptor: number) => void): void {
+  let temporary = temporaryFileOf(file)
   let descriptor: number | undefined
   try {
     makeFolder(dirname(resolve(file)))
     const replaced = replacedPath(file)
-    if (replaced !== undefined) temporary = `${replaced}.${process.pid}.tmp`
-    descriptor = openSync(replaced === undefined ? file : temporary, 'w')
+    if (replaced === undefined) {
+      // Standard output may be redirected to a log, which must not be truncated.
+      descriptor = openSync(file, 'a', modeOf(options))
+    } else {
+      temporary = temporaryFileOf(replaced)
+      clearTemporary(temporary)
+      descriptor = openSync(temporary, 'wx', modeOf(options))
+    }
     write(descriptor)
     closeSync(descriptor)
     descriptor = undefined
@@ -85,6 +106,17 @@ function writeAtomically(file: string, write: (descriptor: number) => void): voi
     if ((error as { code?: unknown }).code === undefined) throw error
     throw new UsageError(`cannot write ${file}: ${(error as Error).message}`)
   }
+}
+
+/** A report writes thousands of files to a folder, which is listed only for the first. */
+const clearedFolders = new Set<string>()
+
+/** Removes what killed processes left in the folder. One of them may have had our id, and its file would keep its permissions. */
+function clearTemporary(temporary: string): void {
+  const folder = dirname(resolve(temporary))
+  if (!clearedFolders.has(folder)) removeAbandonedFiles(folder)
+  clearedFolders.add(folder)
+  tryRemove(temporary)
 }
 
 const RENAME_RETRIES = 10
@@ -120,11 +152,12 @@ export function* inBatches(pieces: Iterable<string>): Generator<string> {
 }
 
 /** Like `writeText`, but returns `false` instead of overwriting an existing file. */
-export function createText(file: string, text: string): boolean {
-  const temporary = `${file}.${process.pid}.tmp`
+export function createText(file: string, text: string, options: WriteOptions = {}): boolean {
+  const temporary = temporaryFileOf(file)
   try {
     makeFolder(dirname(resolve(file)))
-    writeFileSync(temporary, text)
+    clearTemporary(temporary)
+    writeFileSync(temporary, text, { flag: 'wx', mode: modeOf(options) })
     // Unlike a rename, a hard link fails if another process created the file first.
     linkSync(temporary, file)
     return true
@@ -134,7 +167,7 @@ export function createText(file: string, text: string): boolean {
     // Some file systems do not support hard links.
     if (!['EPERM', 'ENOTSUP', 'ENOSYS', 'EMLINK'].includes(code ?? '') || existsSync(file))
       throw new UsageError(`cannot write ${file}: ${(error as Error).message}`)
-    writeText(file, text)
+    writeText(file, text, options)
     return true
   } finally {
     tryRemove(temporary)
@@ -152,12 +185,28 @@ export function expectWritableFolder(folder: string): void {
   }
 }
 
-/**
- * Creates a folder and its parents. Avoids `recursive: true`, which hangs if the file system returns ENOENT (/proc).
- */
+/** Creates a folder and its parents. Whatever is written below `.faultline/`, git ignores it. */
 export function makeFolder(folder: string): void {
+  createFolders(folder)
+  if ((resolve(folder) + sep).startsWith(resolve(DATABASE_FOLDER) + sep)) hideDatabaseFromGit()
+}
+
+const GIT_IGNORE = '# Saved failures may hold secrets. To commit them, empty this file.\n*\n'
+
+/** Adds a `.gitignore` to `.faultline/`, unless it has one, or is a link to a folder of the user. */
+export function hideDatabaseFromGit(): void {
+  try {
+    if (lstatSync(DATABASE_FOLDER).isDirectory())
+      writeFileSync(join(DATABASE_FOLDER, '.gitignore'), GIT_IGNORE, { flag: 'wx' })
+  } catch {
+    // The folder is missing or read-only, or the file exists.
+  }
+}
+
+/** Avoids `recursive: true`, which hangs if the file system returns ENOENT (/proc). */
+function createFolders(folder: string): void {
   if (existsSync(folder)) return
-  makeFolder(dirname(folder))
+  createFolders(dirname(folder))
   try {
     mkdirSync(folder)
   } catch (error) {
@@ -168,11 +217,4 @@ export function makeFolder(folder: string): void {
 
 function nearestExisting(path: string): string {
   return existsSync(path) || dirname(path) === path ? path : nearestExisting(dirname(path))
-}
-
-/** Best-effort removal. A failure here must not hide the error that is being handled. */
-function tryRemove(file: string): void {
-  try {
-    rmSync(file, { force: true })
-  } catch {}
 }

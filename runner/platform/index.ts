@@ -13,8 +13,19 @@ export { EXIT, exitCodeOf, UsageError, unknownName } from './errors.js'
 export { findExecutable } from './executable.js'
 export { fileNamePart, firstUnusedName, relativeTo, traceName, uniqueNamer } from './file-names.js'
 export { findInAncestors, realPathOrSelf, statOf } from './file-status.js'
-export { createText, expectWritableFolder, inBatches, makeFolder, readText, writePieces, writeText } from './files.js'
+export {
+  createText,
+  expectWritableFolder,
+  inBatches,
+  isStream,
+  makeFolder,
+  readText,
+  writePieces,
+  writeText,
+} from './files.js'
 export { expectNodeInternals } from './node-internals.js'
+export { isReplaceable } from './output-kinds.js'
+export { type OutputNamer, outputNamer } from './output-names.js'
 export { DIGESTS, isBuilt, OWN_FOLDER, PACKAGE, PARTS, programUrl, TEMPLATE, VIEWER } from './package-paths.js'
 export {
   createRedactor,

@@ -15,7 +15,7 @@ import {
 } from '../../runner/options/index.js'
 import type { WorkloadName } from './adapter.js'
 
-const { boolean, duration, file, folder, integer, listOf, object, text, textAs } = optionTypes
+const { boolean, duration, folder, integer, listOf, object, outputFile, text, textAs } = optionTypes
 
 const settings: OptionType<Readonly<Record<string, string>>, Readonly<Record<string, string | number>>> = {
   expected: 'an object of strings and numbers',
@@ -94,7 +94,9 @@ export const RECORD_OPTIONS = {
   timeLimit: described(LIMIT_OPTIONS.timeLimit, 'limit the check that follows the recording, such as 30s'),
   ...inGroup('Files', {
     /** The history file, which must not exist. Default: a new file in `faultline-traces/`. */
-    history: option(file, 'the history file to create', { defaultText: 'a new one in faultline-traces' }),
+    history: option(outputFile('recording'), 'the history file to create', {
+      defaultText: 'a new one in faultline-traces',
+    }),
     ...PAGE_OPTION,
     /** Write the invalid part of the history to this folder. Default: it is not written. */
     out: option(folder, 'where to write the invalid core of the history'),

@@ -1,12 +1,10 @@
 /** The implementation of `record` that the command line and the library share. */
-import { dirname, resolve } from 'node:path'
 import { type HistoryRun, historyRunJson, runHistory } from '../../runner/history/index.js'
 import { isModelFile } from '../../runner/loading/index.js'
 import { enforceModes } from '../../runner/options/index.js'
 import {
   createRedactor,
   currentEnvironment,
-  expectWritableFolder,
   mayHoldPassword,
   secretsInEnvironment,
   UsageError,
@@ -16,7 +14,7 @@ import type { Adapter } from './adapter.js'
 import { inspectServer } from './databases/database-adapter.js'
 import { databaseAdapter } from './databases/index.js'
 import { RECORD_MODES, type RecordFlags } from './options.js'
-import { planRecording, type RecordingPlan } from './plan.js'
+import { planRecording } from './plan.js'
 import { type RecorderHooks, recordToFile } from './recorder.js'
 import type { RecordingSummary, RecordOutput } from './result.js'
 import { loadAdapter, validateAdapter } from './user-adapter.js'
@@ -39,7 +37,7 @@ export async function runRecording(
   hooks: RecorderHooks,
 ): Promise<RecordingSummary> {
   // Mistakes in the flags are reported before the first connection.
-  const { timeoutMs } = validatedPlan(adapter, flags)
+  const { timeoutMs } = planRecording(adapter, flags)
   await inspectServer(adapter, timeoutMs).catch((error: Error) => {
     throw new UsageError(
       createRedactor([...(adapter.secrets ?? []), ...secretsInEnvironment(process.env)])(error.message),
@@ -56,18 +54,7 @@ export async function runLocalRecording(
 ): Promise<RecordingSummary> {
   enforceModes(RECORD_MODES, { ...flags, target: 'local' })
   const { recordLocally } = await import('./local/record-locally.js')
-  return recordLocally(system, flags, hooks, (adapter) => validatedPlan(adapter, flags))
-}
-
-function validatedPlan(adapter: Adapter, flags: RecordFlags): RecordingPlan {
-  const plan = planRecording(adapter, flags)
-  if (flags.out !== undefined) expectWritableFolder(flags.out)
-  if (flags.html !== undefined) {
-    expectWritableFolder(dirname(flags.html))
-    if (flags.history !== undefined && resolve(flags.html) === resolve(flags.history))
-      throw new UsageError(`expected different files for the history and the page, got ${flags.html} twice`)
-  }
-  return plan
+  return recordLocally(system, flags, hooks, (adapter) => planRecording(adapter, flags))
 }
 
 /** Checks the file by its own settings line, exactly as `faultline history FILE` does. */

@@ -1,10 +1,10 @@
 /** Runs the built command line, as a child process or by calling its `main`. */
 
 import { type ChildProcess, spawn } from 'node:child_process'
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { type Dirent, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
-import { dirname, join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { quote } from 'shell-quote'
 import { expect, onTestFinished, type TestContext } from 'vitest'
@@ -152,11 +152,14 @@ export function fileWith(text: string, name: string): string {
   return file
 }
 
-/** All files below a folder by relative path, with their contents. */
+/** All files below a folder by relative path, with their contents. The `.gitignore` of `.faultline/` is left out. */
 export function filesIn(root: string, below = ''): Record<string, string> {
   const here = join(root, below)
   if (!existsSync(here)) return {}
-  const entries = readdirSync(here, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1))
+  const isListed = ({ name }: Dirent): boolean => !(name === '.gitignore' && basename(here) === '.faultline')
+  const entries = readdirSync(here, { withFileTypes: true })
+    .filter(isListed)
+    .sort((a, b) => (a.name < b.name ? -1 : 1))
   return Object.assign(
     {},
     ...entries.map((entry) => {

@@ -66,7 +66,7 @@ export function describeStarter(app: string): void {
       edit(to, from)
       const again = await succeeds(sh(app, fixed!))
       expect(again.stdout.match(/no\s+longer\s+fails:\s+removed/g)).toHaveLength(2)
-      expect(readdirSync(join(app, '.faultline'))).toEqual(['witnesses'])
+      expect(readdirSync(join(app, '.faultline')).sort()).toEqual(['.gitignore', 'witnesses'])
     })
 
     test('the command that a failing test prints works for names with special characters', {

@@ -72,8 +72,8 @@ export interface Checkpoints {
   readonly rejudges?: boolean
   /** Sets `last` aside and returns a `restartReason`, or returns `undefined` if the mismatch is the user's to resolve. */
   readonly setAside?: (mismatch: ModelMismatch) => string | undefined
-  /** Called between batches. Calls `take` if a checkpoint is due. */
-  offer(take: () => Checkpoint): void
+  /** Called between batches. Calls `take` if a checkpoint is due. `cut` is given if the search is about to end unfinished. */
+  offer(take: () => Checkpoint, cut?: SearchCutoff['by']): void
 }
 
 /** The work restored from a checkpoint: checked states and fully expanded levels. */
@@ -95,6 +95,7 @@ interface SearchProgress {
   readonly initial: number
   /** The stored name of `decidedAt` is `enough`. */
   readonly level: Omit<Level, 'decidedAt'> & { readonly enough: number }
+  /** Only earlier releases took snapshots after a limit was reached. */
   readonly cut?: SearchCutoff
   /** Declarations that were dropped before this search started. */
   readonly dropped?: readonly ReductionDeclaration[]
@@ -117,6 +118,8 @@ export class BreadthFirst implements SearchState {
   expanded = 0
   cut: SearchCutoff | undefined
   resumed: ResumeInfo | undefined
+  /** Called just before `cut` is set, which is the last moment for a snapshot that can resume with other limits. */
+  onCut: ((by: SearchCutoff['by']) => void) | undefined
   #initial = 0
   #level: Level | undefined
   #heldAfterDeduplication = 0
@@ -193,17 +196,23 @@ export class BreadthFirst implements SearchState {
         level.next = level.from
       }
       // At a limit, the states already found are still checked, but not expanded.
-      if (this.cut === undefined && this.depth >= depthMax) this.cut = { by: 'depth' }
+      if (this.cut === undefined && this.depth >= depthMax) this.#cutOff({ by: 'depth' })
       if (this.cut === undefined)
         this.#inBatches(level, level.decidedAt, shouldStop, (first, last) => {
           this.expanded = wasm.expand(first, last, this.#stateLimit()) >>> 0
-          if (this.expanded < last) this.cut = { by: 'states' }
+          level.next = this.expanded
+          if (this.expanded < last) this.#cutOff({ by: 'states' })
           return this.expanded
         })
       wasm.deduplicate()
       if (level.decidedAt < level.to || this.cut?.by === 'stop') break
       this.#startWorkersIfLarge()
     }
+  }
+
+  #cutOff(cut: SearchCutoff): void {
+    this.onCut?.(cut.by)
+    this.cut = cut
   }
 
   #stateLimit(): number {
@@ -268,7 +277,7 @@ export class BreadthFirst implements SearchState {
     while (level.next < to) {
       const reason = shouldStop()
       if (reason !== undefined) {
-        this.cut = { by: 'stop', reason }
+        this.#cutOff({ by: 'stop', reason })
         return false
       }
       this.#spillIfNeeded(level.to)
@@ -289,14 +298,14 @@ export class BreadthFirst implements SearchState {
     this.#heldAfterDeduplication = wasm.held()
   }
 
-  /** Takes a snapshot. Call it only between batches, and only if the engine has a query log. */
+  /** Takes a snapshot. Call it only between batches, before any cut, and only if the engine has a query log. */
   checkpoint(): Omit<Checkpoint, 'growth'> {
-    const { levels, judged, expanded, cut } = this
+    const { levels, judged, expanded } = this
     const { decidedAt, ...rest } = this.#level!
     const level = { ...rest, enough: decidedAt }
     const counts = { judged, expanded, expansions: this.expansions.counted, initial: this.#initial }
     return {
-      progress: { levels: [...levels], ...counts, level, ...(cut ? { cut } : {}) },
+      progress: { levels: [...levels], ...counts, level },
       image: this.model.engine.image,
     }
   }

@@ -17,7 +17,7 @@ const rows = matrixSystems.flatMap((system) => system.rows.map((row) => ({ ...ro
 test('every name, alias and title selects its own system, in any case', () => {
   for (const system of matrixSystems)
     for (const name of [system.name, system.title.toUpperCase(), ...(system.aliases ?? [])])
-      expect(systemsPlan(name, {}), name).toEqual([system])
+      expect(systemsPlan(name), name).toEqual([system])
 })
 
 const SAFETY = ['consistent', 'durable', 'powerFailure'] as const

@@ -15,7 +15,6 @@ import { isShippedName, parseModelSpecifier } from '../../loading/model-specifie
 import { chosenConfig, suitesOf } from '../../loading/targets.js'
 import { withCatalogueName } from '../../loading/usual-names.js'
 import { UsageError, unknownName } from '../../platform/errors.js'
-import { expectWritableFolder } from '../../platform/files.js'
 import { runsPlan } from '../group-plans.js'
 import type { CheckFlags } from '../options.js'
 import { errorBudgetOf } from '../wording/index.js'
@@ -84,7 +83,6 @@ export async function comparisonPlan(
   const [word] = words
   if (word === undefined || words.length > 1)
     throw new UsageError(`expected one target with --against, got ${words.length === 0 ? 'none' : words.join(', ')}`)
-  if (flags.out !== undefined) expectWritableFolder(flags.out)
   const sides = await resolveSides(word, against, flags.modelFile)
   const { base, variant } = sides
   expectApplicableFaults([base], flags.faults)

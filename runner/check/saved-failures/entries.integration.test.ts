@@ -7,7 +7,8 @@ import { Judge } from '../../../explore/index.js'
 import { Sampler } from '../../../explore/random/sample/sampler.js'
 import { twoPhaseCommitSuite } from '../../../properties/suites/two-phase-commit/suite.js'
 import type { Trace } from '../../../traces/index.js'
-import { DATABASE_FOLDER, readEntries, removeEntry, saveEntry } from './entries.js'
+import { DATABASE_FOLDER } from '../../platform/files.js'
+import { readEntries, removeEntry, saveEntry } from './entries.js'
 
 const before = process.cwd()
 let here = ''
@@ -46,7 +47,7 @@ test('removeEntry keeps an entry that another check has rewritten since it was r
   const [again] = readEntries()
   removeEntry(again!)
   removeEntry(again!) // already removed
-  expect(readdirSync(DATABASE_FOLDER)).toEqual([])
+  expect(readdirSync(DATABASE_FOLDER)).toEqual(['.gitignore'])
 })
 
 test('saveEntry overwrites the same failure, numbers a different one, and leaves foreign files alone', () => {
@@ -57,5 +58,5 @@ test('saveEntry overwrites the same failure, numbers a different one, and leaves
   writeFileSync(join(DATABASE_FOLDER, 'name.json'), 'rubbish')
   expect(saveEntry(x, 'name')).toBe(join(DATABASE_FOLDER, 'name-3.json'))
   expect(text(join(DATABASE_FOLDER, 'name.json'))).toBe('rubbish')
-  expect(readdirSync(DATABASE_FOLDER).sort()).toEqual(['name-2.json', 'name-3.json', 'name.json'])
+  expect(readdirSync(DATABASE_FOLDER).sort()).toEqual(['.gitignore', 'name-2.json', 'name-3.json', 'name.json'])
 })

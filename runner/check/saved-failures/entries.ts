@@ -9,15 +9,20 @@
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
+import { holdsSecret } from '../../../kernel/base/secrets/index.js'
 import { canonicalText } from '../../../kernel/index.js'
-import { formatTrace, parseTraceOfAny, type Trace, TraceFileError } from '../../../traces/index.js'
+import {
+  formatTrace,
+  parseTraceOfAny,
+  rememberSecretsInTrace,
+  type Trace,
+  TraceFileError,
+} from '../../../traces/index.js'
 import { warn } from '../../platform/environment.js'
 import { UsageError } from '../../platform/errors.js'
 import { firstUnusedName } from '../../platform/file-names.js'
-import { createText, writeText } from '../../platform/files.js'
+import { createText, DATABASE_FOLDER, hideDatabaseFromGit, type WriteOptions, writeText } from '../../platform/files.js'
 import type { Rerun } from './rerun.js'
-
-export const DATABASE_FOLDER = '.faultline'
 
 /** Unusable entries are moved here rather than deleted. */
 const SET_ASIDE_FOLDER = join(DATABASE_FOLDER, 'set-aside')
@@ -30,6 +35,7 @@ export interface DatabaseEntry {
 
 /** Returns all entries, sorted by name. Malformed files are set aside; unreadable ones cause a warning and stay. */
 export function readEntries(): DatabaseEntry[] {
+  hideDatabaseFromGit()
   return entryNames(DATABASE_FOLDER).flatMap((name) => {
     const file = join(DATABASE_FOLDER, name)
     const text = textOf(file)
@@ -109,8 +115,10 @@ export function removeEntry({ file, text }: DatabaseEntry): void {
  */
 export function updateEntry({ file, text }: DatabaseEntry, trace: Trace): void {
   const now = formatTrace(trace)
+  const privacy = privacyOf(trace)
   try {
-    if (now !== text) writeText(file, now)
+    // An unchanged file may still be readable by others.
+    if (now !== text || privacy.isPrivate) writeText(file, now, privacy)
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
     warn(`${error.message}; it still holds the run of an earlier check (--out <dir> saves the new one)`)
@@ -125,12 +133,18 @@ export function saveEntry(trace: Trace, name: string): string {
   const text = formatTrace(trace)
   const fileOf = (free: string) => join(DATABASE_FOLDER, `${free}.json`)
   const tryWrite = (file: string) => {
-    if (createText(file, text)) return true
+    if (createText(file, text, privacyOf(trace))) return true
     const isSame = isSameFailure(file, trace)
-    if (isSame) writeText(file, text)
+    if (isSame) writeText(file, text, privacyOf(trace))
     return isSame
   }
   return fileOf(firstUnusedName(name, (free) => tryWrite(fileOf(free))))
+}
+
+/** A trace that holds a secret is readable only by its owner. */
+export function privacyOf(trace: Trace): WriteOptions {
+  rememberSecretsInTrace(trace)
+  return { isPrivate: holdsSecret(trace) }
 }
 
 function isSameFailure(file: string, trace: Trace): boolean {

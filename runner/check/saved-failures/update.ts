@@ -7,6 +7,7 @@ import { dirname } from 'node:path'
 import { isAssertionsProperty } from '../../../properties/internal.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import { relativeTo } from '../../platform/file-names.js'
+import { DATABASE_FOLDER } from '../../platform/files.js'
 import { optionalPart } from '../../platform/optional-part.js'
 import { awaitJob } from '../../workers/deadline.js'
 import type { WorkerPool } from '../../workers/pool.js'
@@ -15,7 +16,8 @@ import { isPassProved, isTargetProved, proofConditionOf } from '../proof.js'
 import type { SavedFailure } from '../result.js'
 import type { SamplingPlan } from '../sampling-plan.js'
 import type { TargetOutcome } from '../target-outcome.js'
-import { DATABASE_FOLDER, modelFileOf, removeEntry, retireEntry, updateEntry } from './entries.js'
+import { modelFileOf, removeEntry, retireEntry, updateEntry } from './entries.js'
+import { type CheckEffort, reducedEffort } from './reduced-effort.js'
 import type { Rerun } from './rerun.js'
 import { addWitnesses } from './witness-files.js'
 
@@ -31,7 +33,7 @@ export function updateBeforeCheck(reruns: readonly Rerun[]): void {
 }
 
 /** Removes the entries that are fixed, and returns the outcome with the final status of each. */
-export function updateAfterCheck(outcome: TargetOutcome, reruns: readonly Rerun[]): TargetOutcome {
+export function updateAfterCheck(outcome: TargetOutcome, reruns: readonly Rerun[], effort: CheckEffort): TargetOutcome {
   if (outcome.saved === undefined) return outcome
   const saved = outcome.saved.map((failure): SavedFailure => {
     const { file, property, status } = failure
@@ -39,14 +41,16 @@ export function updateAfterCheck(outcome: TargetOutcome, reruns: readonly Rerun[
     const { entry, isUnfollowed } = reruns.find((rerun) => rerun.file === file)!
     const result = checkResultOf(outcome, property)
     if (result === 'violated') return { file, property, status: 'kept', reason: 'another run violates the property' }
+    const reduced = reducedEffort(entry.trace, outcome, result === 'proved', effort)
     if (status === 'kept') {
-      const path = isUnfollowed && result === 'proved' ? retireEntry(entry) : undefined
+      const path = isUnfollowed && result === 'proved' && reduced === undefined ? retireEntry(entry) : undefined
       return path === undefined
         ? failure
         : { file, property, status: 'mended', reason: `the property is proved, so it was moved to ${dirname(path)}` }
     }
     if (result === 'undecided')
       return { file, property, status: 'kept', reason: 'the check did not decide the property' }
+    if (reduced !== undefined) return { file, property, status: 'kept', reason: reduced }
     removeEntry(entry)
     return failure
   })

@@ -11,9 +11,8 @@ import { join } from 'node:path'
 import type { StoredRun } from '../../../explore/index.js'
 import { configName, type Target } from '../../loading/targets.js'
 import { fileNamePart, relativeTo } from '../../platform/file-names.js'
-import { writeText } from '../../platform/files.js'
+import { DATABASE_FOLDER, writeText } from '../../platform/files.js'
 import { logVerbose } from '../../platform/verbose.js'
-import { DATABASE_FOLDER } from './entries.js'
 
 /** By property name. */
 export type StoredWitnesses = ReadonlyMap<string, StoredRun>
@@ -46,7 +45,8 @@ export function readWitnesses(target: Target): StoredWitnesses {
 export function addWitnesses(target: Target, added: StoredWitnesses): void {
   const witnesses = [...new Map([...readWitnesses(target), ...added])]
   try {
-    writeText(fileOf(target), `${JSON.stringify({ version: VERSION, witnesses })}\n`)
+    // No report shows these runs, so it is not known whether they hold a secret.
+    writeText(fileOf(target), `${JSON.stringify({ version: VERSION, witnesses })}\n`, { isPrivate: true })
   } catch (error) {
     logVerbose(() => `the witnesses were not stored: ${error}`)
   }

@@ -2,14 +2,11 @@
 import { type MatrixSystem, matrixSystems } from '../../../properties/claims/matrix/index.js'
 import { protocolUsuallyCalled } from '../../loading/usual-names.js'
 import { UsageError, unknownName } from '../../platform/errors.js'
-import type { ClaimsFlags } from '../options.js'
-import { expectPageFile } from '../plan.js'
 
 const namesOf = ({ name, aliases = [] }: MatrixSystem): string[] => [name, ...aliases]
 
 /** Validates the input before any check runs. A name may be typed in any case, and with blanks for hyphens. */
-export function systemsPlan(name: string | undefined, { html }: Pick<ClaimsFlags, 'html'>): readonly MatrixSystem[] {
-  expectPageFile(html)
+export function systemsPlan(name: string | undefined): readonly MatrixSystem[] {
   if (name === undefined) return matrixSystems
   const normalised = (text: string): string =>
     text

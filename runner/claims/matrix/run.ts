@@ -13,7 +13,7 @@ export function runSystems(
   pool: WorkerPool,
   onProgress: (progress: RunProgress) => void,
 ): Promise<SystemsOutput> {
-  const makePlan = async () => systemsPlan(name, flags)
+  const makePlan = async () => systemsPlan(name)
   return withinLimit(pool, [], flags, makePlan, (chosen, stop) =>
     computeMatrix(chosen, { pool, stop, seed: flags.seed }, (done, total) => onProgress({ done, total })),
   )

@@ -8,7 +8,6 @@ import { concludeHistories, type HistoryRun, judgeHistories } from '../../histor
 import { isModelFile } from '../../loading/model-specifier.js'
 import { enforceModes } from '../../options/modes.js'
 import { UsageError } from '../../platform/errors.js'
-import { expectWritableFolder } from '../../platform/files.js'
 import { fromPortable, NO_PATHS } from './codec.js'
 import { damagedShard, shardData, type VerifiedShard } from './envelope.js'
 import { historyContentOf } from './history-content.js'
@@ -24,7 +23,6 @@ export async function mergeHistories(
 ): Promise<HistoryRun> {
   enforceModes(MERGE_MODES, { ...flags, shardsOf: 'history' })
   const { out } = flags
-  if (out !== undefined) expectWritableFolder(out)
   const entries = shards.flatMap((shard) => fromPortable(shardData(shard), NO_PATHS) as HistoryShardData)
   const parts = entries.map(([, outcome]) => outcome).filter(({ keyPart }) => keyPart !== undefined)
   // Other processes have read the histories.

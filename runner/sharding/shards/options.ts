@@ -46,6 +46,7 @@ export const MERGE_MODES = defineModes({
     memoryLimit: ALL_MODES,
     html: { in: ['check', 'history'], refusedIn: { vary: true } },
     hasSource: ALL_MODES,
+    embedData: ALL_MODES,
     report: { in: ['check'], refusedIn: { vary: true, history: 'use --html <file>' } },
     junit: { in: ['check'], refusedIn: { vary: true, history: true } },
     out: ALL_MODES,

@@ -1,9 +1,9 @@
 /** Turns the arguments of `faultline audit` into the subjects to judge. */
 import { existsSync } from 'node:fs'
-import { dirname, relative, sep } from 'node:path'
+import { relative, sep } from 'node:path'
 import picomatch from 'picomatch'
 import { expectKnownFaults, type FaultBudgets } from '../../../runner/loading/index.js'
-import { expectWritableFolder, redactUrl, UsageError, unknownName } from '../../../runner/platform/index.js'
+import { redactUrl, UsageError, unknownName } from '../../../runner/platform/index.js'
 import { type AnySystem, type AuditSubject, readSubjects, SettingsError, type SkippedFile, systems } from '../index.js'
 import { loadAuditFiles, loadReferencedFiles } from './files.js'
 import type { AuditFlags } from './options.js'
@@ -27,7 +27,6 @@ export function auditPlan(words: readonly string[], flags: AuditFlags): AuditPla
     .filter(Boolean)
   if (flags.markdown && (paths.length > 0 || flags.json || flags.html !== undefined))
     throw new UsageError('expected --markdown with a system alone, got files, --json or --html as well')
-  if (flags.html !== undefined) expectWritableFolder(dirname(flags.html))
   if (required?.length === 0) throw new UsageError('expected --require with names of promises, got none')
   expectKnownFaults(flags.faults)
   const assumed = { ...(flags.markdown ? system?.example : {}), ...parseAssumptions(flags.assume) }

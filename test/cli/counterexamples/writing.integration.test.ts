@@ -103,7 +103,7 @@ test('a saved failure that cannot be rewritten costs only a warning', async () =
   for (const file of Object.keys(filesIn(cwd))) {
     writeFileSync(join(cwd, file), `${readFileSync(join(cwd, file), 'utf8')}\n`)
     // This blocks the write for any user, unlike a permission.
-    mkdirSync(join(cwd, `${file}.${process.pid}.tmp`))
+    mkdirSync(join(cwd, `${file}.faultline-${process.pid}.tmp`))
   }
   const { code, stdout, stderr } = await quickly(VIOLATED, { cwd })
   expect(code).toBe(1)

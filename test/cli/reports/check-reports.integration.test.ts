@@ -91,8 +91,8 @@ test.each([
   ['--bail --shard 1/2', /--shard or --bail/],
   ['--junit r.xml --shard 1/2', /give it to faultline merge/],
   ['--junit r.xml --vary', /--vary or --junit/],
-  ['--html .', /is a folder/],
-  ['--junit a.check.ts', /source file/],
+  ['--html .', /got the folder/],
+  ['--junit a.check.ts', /a\.check\.ts, which the command reads/],
 ])('check %s is refused', async (flags, message) => {
   await expectRefused(`check . ${flags}`, message, { cwd: projectWith({ 'a.check.ts': PASSING }) })
 })

@@ -222,10 +222,24 @@ test('the names of nodes and messages, and readable tokens, stay visible', { tag
   expect(textIn('out').includes('id="model-gzip"')).toBe(true)
 })
 
-test('a page names the data files that it embeds', { tags: ['long'] }, async () => {
-  const { run, textIn } = project(importing({}))
-  expect((await run(`${CHECK} ${FILES}`, 1)).stderr.match(/the page embeds settings\.json/g)).toHaveLength(1)
-  expect(textIn('out').includes('"dataFiles":["settings.json"]')).toBe(true)
+test.each([
+  ['JSON', importing({ customers: ['Ada Lovelace'] }), 'settings.json'],
+  [
+    'text',
+    { 'model.ts': model("import names from './names.txt' with { type: 'text' }", 'names.length === 0'), 'names.txt': 'Ada Lovelace' },
+    'names.txt',
+  ],
+])('a page embeds a model that imports %s only with --embed-data', async (_, files, name) => {
+  const { run, textIn } = project(files)
+  expect((await run(`${CHECK} ${FILES}`, 1)).stderr.match(/written without the model.*--embed-data/g)).toHaveLength(1)
+  await run('show TRACE --html out/shown.html', 0)
+  await run('exhaust model.ts --workers 1 --no-database --html out/space.html', 1)
+  expect(textIn('out').includes('Lovelace')).toBe(false)
+  expect(textIn('out').includes(`the model is not in it: it imports ${name}`)).toBe(true)
+  await run('show TRACE --html asked/shown.html --embed-data', 0)
+  await run(`${CHECK} --report report --embed-data`, 1)
+  for (const text of [textIn('asked'), textIn('report')])
+    expect([text.includes('Lovelace'), text.includes(`"dataFiles":["${name}"]`)]).toEqual([true, true])
 })
 
 test.each<[string, string, (version: number) => unknown]>([

@@ -28,7 +28,7 @@ const options = {
   ...CHECK_OPTIONS,
   maxRetries: option(optionTypes.integer(0, 9), 'retries per run', { default: 3, group: 'Retries' }),
   backoff: option(optionTypes.boolean, 'retry at once', { default: true }),
-  retryLog: option(optionTypes.file, 'log the retries'),
+  retryLog: option(optionTypes.outputFile('page'), 'log the retries'),
 }
 const modes: CommandModes<typeof options> = {
   ...CHECK_MODES,

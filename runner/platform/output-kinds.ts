@@ -1,0 +1,88 @@
+/**
+ * The kinds of file that Faultline writes, and how it recognises each by its content, never by its name. A file is replaced only by
+ * an output of its own kind. Every pattern must go on matching what earlier releases wrote.
+ */
+import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
+import { statOf } from './file-status.js'
+import { isStream } from './files.js'
+
+interface OutputKindDetails {
+  /** Completes "… is not …". */
+  readonly noun: string
+  /** Each matches the ends of a file of this kind, as `endsOf` returns them. */
+  readonly patterns: readonly RegExp[]
+}
+
+const OUTPUT_KINDS = {
+  page: {
+    noun: 'a page',
+    patterns: [
+      /^<!doctype html>\n<html lang="en">\n<head>\n<meta charset="utf-8">\n<meta http-equiv="Content-Security-Policy" content="default-src 'none'; .*\n.*\n<meta name="referrer" content="no-referrer">\n<title>/,
+    ],
+  },
+  junit: { noun: 'a JUnit report', patterns: [/^<\?xml .*\n<testsuites name="faultline" /] },
+  trace: { noun: 'a trace', patterns: [/^\{\s*"format":\s*"faultline-(machine-)?trace"/] },
+  checkpoint: { noun: 'a checkpoint', patterns: [/^\{"format":"faultline-checkpoint"/] },
+  export: {
+    noun: 'an export',
+    patterns: [
+      // Mermaid, ShiViz, Jepsen EDN, SVG and Markdown list what they omit, in comments.
+      /^%%\{init: .*\n%% .*\n%% lost: /,
+      /^\(\?<host>.*\n\n(# .*\n)+?# lost: /,
+      /^; faultline: .*\n; lost: /,
+      /^<svg .*\n<!-- .*\n<!-- lost: /,
+      /^## .*\n<!-- lost: [^>]* -->\n$/s,
+      // ITF has a layout of ours: one for our traces, and one for those of other tools.
+      /^\{\n {2}"#meta": \{"format":"ITF","format-description":"[^"]*","source":/,
+      /^\{\n "(#meta|params|vars)": [[{]\n {2}"/,
+    ],
+  },
+  conversion: {
+    noun: 'a converted history',
+    patterns: [
+      /^.*(,"convertedBy":"faultline"\}| ; converted by faultline)\n/,
+      /^; faultline: keys are fields\n(?!; lost: )/,
+    ],
+  },
+  // A recording and a conversion may begin with a settings line too, but have these fields in it.
+  core: {
+    noun: 'the core of a history',
+    patterns: [/^\{"process":"faultline","type":"info","f":"judge",(?!.*"(recording|convertedBy)":)/],
+  },
+  // It cannot be made again, so nothing replaces it.
+  recording: { noun: 'a recording', patterns: [] },
+} as const satisfies Record<string, OutputKindDetails>
+
+export type OutputKind = keyof typeof OUTPUT_KINDS
+
+export const nounOfOutput = (kind: OutputKind): string => OUTPUT_KINDS[kind].noun
+
+/** Whether writing an output of this kind to `file` destroys nothing but an earlier one. */
+export function isReplaceable(file: string, kind: OutputKind): boolean {
+  const status = statOf(file)
+  if (status?.isDirectory()) return false
+  if (status === undefined || status.size === 0 || isStream(file)) return true
+  const ends = endsOf(file)
+  return ends !== undefined && OUTPUT_KINDS[kind].patterns.some((pattern: RegExp) => pattern.test(ends))
+}
+
+const END_BYTES = 2 ** 16
+
+/** Returns the text of a file without the middle of a long one, or `undefined` if it is unreadable. */
+function endsOf(file: string): string | undefined {
+  let descriptor: number | undefined
+  try {
+    descriptor = openSync(file, 'r')
+    const { size } = fstatSync(descriptor)
+    const bytes = Buffer.alloc(Math.min(size, 2 * END_BYTES))
+    const headBytes = readSync(descriptor, bytes, 0, Math.min(size, END_BYTES), 0)
+    const tailBytes = bytes.length - headBytes
+    readSync(descriptor, bytes, headBytes, tailBytes, size - tailBytes)
+    // Git may have changed the line ends of a committed output.
+    return bytes.toString().replaceAll('\r\n', '\n')
+  } catch {
+    return undefined
+  } finally {
+    if (descriptor !== undefined) closeSync(descriptor)
+  }
+}
