@@ -7,7 +7,7 @@ import { expectRefused, filesIn, folder, model, quickly, shell } from '../run.js
 const BUG = 'check two-phase-commit/silence-is-consent --runs 200 --workers 1'
 const VIOLATED = ['check', 'violated', '--model-file', model('verdicts.ts'), '--runs', '100', '--workers', '1']
 
-test('expected violations go to faultline-traces, unexpected ones to .faultline, and all of them to --out', async () => {
+test('expected violations go to faultline-traces, unexpected ones to .faultline, and all of them also to --out', async () => {
   const [expected, surprise, out] = [folder(), folder(), folder()]
   await Promise.all([
     quickly(BUG, { cwd: expected }),

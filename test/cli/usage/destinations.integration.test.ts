@@ -1,13 +1,16 @@
 /** No option that names a destination replaces a file of the user. */
 import { existsSync, linkSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { recordAndCheck } from '../../../api/index.js'
-import { COMMAND_GROUPS } from '../../../cli/command-table.js'
-import { commandNameOf } from '../../../cli/define-command.js'
-import { flagOf } from '../../../runner/options/index.js'
-import { exportNames } from '../../../traces/export/index.js'
-import { expectRefused, filesIn, folder, quickly, shell } from '../run.js'
+import { recordAndCheck } from 'faultline/api'
+import { flagOf } from '../../../runner/options/declare.js'
+import { exportNames } from '../../../traces/export/formats.js'
+import { expectRefused, filesIn, folder, MAIN, quickly, shell } from '../run.js'
+
+const { COMMAND_GROUPS, commandNameOf } = createRequire(import.meta.url)(
+  join(dirname(MAIN), 'program.js'),
+) as typeof import('../../../cli/program.js')
 
 function projectOf(files: Readonly<Record<string, string>>): string {
   const cwd = folder()
@@ -28,7 +31,7 @@ const staleRead = (value: number): string =>
     .map((event) => `${JSON.stringify({ ...event, key: 'x' })}\n`)
     .join('')
 
-const BUG = 'check primary-backup/ack-from-one --bail --no-database --workers 1'
+const BUG = 'check two-phase-commit/impatient-participant --bail --no-database --workers 1'
 
 const flags = Object.values(COMMAND_GROUPS)
   .flat()
@@ -39,7 +42,6 @@ const flags = Object.values(COMMAND_GROUPS)
 test('every option that takes a path is a destination, or is known to be only read', () => {
   const unguarded = flags.filter(({ type }) => /file|dir|path/.test(type.word?.placeholder ?? '') && !type.destination)
   expect([...new Set(unguarded.map(({ flag }) => flag))].sort()).toEqual([
-    '--exclude',
     '--executor-node',
     '--include',
     '--model-file',
@@ -89,7 +91,8 @@ test.each([
 ])('two options cannot share a file: %s', async (options) => {
   const cwd = projectOf({ 'real/other': '' })
   symlinkSync('real', join(cwd, 'linked'))
-  await expectRefused(`${BUG} ${options}`, /expected different files for --\w+ and --\w+/, { cwd })
+  const { code, stderr } = await quickly(`${BUG} ${options}`, { cwd })
+  expect([code, stderr]).toEqual([254, expect.stringMatching(/expected different files for --\w+ and --\w+/)])
 })
 
 test('a command replaces empty files and its own outputs, but no output of another kind', async () => {
@@ -139,7 +142,7 @@ test.each(['jsonl', 'edn', 'edn --pairs'])('a conversion to %s replaces only a c
   for (const input of ['a.jsonl', 'b.jsonl']) expect((await convert(input, '--out marked')).code).toBe(0)
   writeFileSync(join(cwd, 'unmarked'), (await convert('b.jsonl')).stdout)
   expect((await convert('b.jsonl', '--out unmarked')).code).toBe(0)
-  const judge = async (file: string) => (await quickly(`history ${file}`, { cwd })).stdout.replaceAll(file, '')
+  const judge = async (file: string) => (await quickly(`history ${file}`, { cwd })).stdout.replace(/[\d.]+ ms/, '').replaceAll(file, '')
   expect(await judge('marked')).toBe(await judge('unmarked'))
   expect((await convert('a.jsonl', '--out b.jsonl')).code).toBe(254)
   expect(readFileSync(join(cwd, 'b.jsonl'), 'utf8')).toBe(staleRead(2))

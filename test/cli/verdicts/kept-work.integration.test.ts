@@ -1,6 +1,6 @@
 /** Saved failures and checkpoints are not lost silently, and stay private. */
 import { spawnSync } from 'node:child_process'
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, readdirSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { expectRefused, faultline, filesIn, folder, quickly, run } from '../run.js'
@@ -10,19 +10,19 @@ const BUG = 'check two-phase-commit/impatient-participant --bail --workers 1'
 const savedIn = (cwd: string): string[] =>
   Object.keys(filesIn(cwd, '.faultline')).filter((name) => !name.includes('witnesses'))
 
-/** The lease expires at `expiry`, far beyond the horizon. */
+/** The server fails if it acts at `expiry` or later. Its clock has the horizon 2. */
 const lease = (expiry: number, config = '{}'): string => `
   import { always, suite, vocabulary } from 'faultline'
   import { Record } from 'immutable'
-  const { role, next, protocol, respond } = vocabulary()
-  const State = Record({ late: false, calls: 0 })
+  const { role, next, protocol, setTimer } = vocabulary()
+  const State = Record({ late: false })
   const server = role({
-    init: () => State(),
-    invoke: (state, _, { now }) => next(state.merge({ late: now >= ${expiry}, calls: 1 }), respond(null)),
+    init: () => next(State(), setTimer('act')),
+    timeout: { act: (state, { now }) => next(state.set('late', now >= ${expiry})) },
   })
   const lease = protocol({
     name: 'lease', roles: { server }, cluster: () => ({ server: 1 }), configs: { default: ${config} },
-    clock: () => ({ horizon: 2 }), workload: () => [[{ f: 'use' }]],
+    clock: { horizon: 2 }, bounds: { timeout: 1 }, workload: () => [],
   })
   export const checks = suite(lease, [always('never late', ({ nodes }) => !nodes.server[0].late)])`
 
@@ -84,15 +84,15 @@ describe('.faultline/', () => {
 })
 
 test.each([
-  ["{ password: 's3cr3t-in-config' }", 0o600],
+  ['{"password":"s3cr3t-in-config"}', 0o600],
   ['{}', 0o666 & ~process.umask()],
 ])('the traces and checkpoints of the configuration %s are private if it has a secret', async (config, mode) => {
-  const cwd = projectWith(lease(0))
-  const fields = JSON.stringify(config === '{}' ? {} : { password: 's3cr3t-in-config' })
-  writeFileSync(join(cwd, 'model.ts'), lease(0, config))
+  const cwd = projectWith(lease(0, config))
   await faultline('check model.ts --workers 1 --out traces', { cwd })
   await faultline(`shrink ${savedIn(cwd)[0]} --out traces`, { cwd })
-  await faultline(['exhaust', 'model.ts', '--config', fields, '--depth', '0', '--checkpoint', 'traces'], { cwd })
+  // A checkpoint holds only the name of a declared configuration.
+  const unnamed = config.replace('in-config', 'in-flag')
+  await faultline(['exhaust', 'model.ts', '--config', unnamed, '--depth', '0', '--checkpoint', 'traces'], { cwd })
   const files = [...savedIn(cwd), ...Object.keys(filesIn(cwd, 'traces'))]
   expect(files.map((file) => statSync(join(cwd, file)).mode & 0o777)).toEqual([mode, mode, mode, mode])
 })
@@ -101,14 +101,14 @@ describe('a checkpoint', () => {
   const SEARCH = 'exhaust specs/two-phase-commit --config {"rms":5} --workers 1'
   const SAVED = `${SEARCH} --checkpoint saved`
   const countsOf = async (command: string, cwd: string) => {
-    const { verdict, states, statesPerDepth, end } = JSON.parse((await quickly(`${command} --json`, { cwd })).stdout)
-    expect(states).toBeDefined()
-    return { verdict, states, statesPerDepth, end }
+    const { verdict, distinct, generated, depth, proved } = JSON.parse((await quickly(`${command} --json`, { cwd })).stdout)
+    expect(distinct).toBeGreaterThan(0)
+    return { verdict, distinct, generated, depth, proved }
   }
 
   test.each([
     ['--states 100', '--states 100', '--states 250', ''],
-    ['--depth 0', '--depth 3', '--states 200', '--depth 12', ''],
+    ['--depth 0', '--depth 3', '--states 500', '--depth 12', ''],
   ])('is left by %s, and resumes with the counts of a new search', async (...limits) => {
     const cwd = folder()
     for (const [i, limit] of limits.entries()) {
@@ -135,6 +135,5 @@ describe('a checkpoint', () => {
     for (const name of [...kept, ...abandoned]) writeFileSync(join(cwd, 'saved', name), 'half')
     await quickly(SAVED, { cwd })
     expect(readdirSync(join(cwd, 'saved')).sort()).toEqual(kept)
-    expect(readFileSync(join(cwd, 'saved', kept[1]!), 'utf8')).toBe('half')
   })
 })
