@@ -1,10 +1,11 @@
 /**
- * Decides whether a check was too small to show that a saved failure is fixed. That its steps now pass is not enough, since an edit
- * may have moved the bug to another run or a later time. Only a check that looks as far as the one that found it can tell.
+ * Decides whether a check was too small to show that a saved failure is fixed. That its steps now pass may not be enough: an edit of
+ * a constant moves a bug to a later time, which only the searches beyond the horizon reach.
  */
 import { PROOF_STATES } from '../../../explore/index.js'
 import { lastTickOf, type Trace } from '../../../traces/index.js'
 import { isJudgedPastHorizon } from '../../deadlines/index.js'
+import { RUNS_DEFAULT } from '../options.js'
 import type { SamplingPlan } from '../sampling-plan.js'
 import type { TargetOutcome } from '../target-outcome.js'
 
@@ -22,20 +23,26 @@ export function reducedEffort(
   { plan, isStopped }: CheckEffort,
 ): string | undefined {
   // A proof ends at the clock's horizon. What lies beyond gets searches of its own, which have the check's limits.
-  const dependsOnTime =
-    (lastTickOf(trace) ?? 0) > 0 &&
-    outcome.target.properties.some(
-      (each) => each.name === trace.property.name && isJudgedPastHorizon(outcome.target, each),
-    )
-  if (isProved && !dependsOnTime) return undefined
+  const needsLaterSearch = dependsOnUnprovedTime(trace, outcome)
+  if (isProved && !needsLaterSearch) return undefined
   if (isStopped || outcome.error !== undefined) return 'the check did not finish'
-  const { run } = trace.origin
-  const needsSearch = run === null || dependsOnTime
+  const needsSearch = needsLaterSearch || trace.origin.run === null
   const flags = Object.entries({
-    '--quick': outcome.hasEndedQuickly === true && (needsSearch || outcome.runs <= run),
     '--states': needsSearch && plan.hasGivenStates === true && plan.searchStates < PROOF_STATES,
-    '--runs': run !== null && plan.defaults?.runs === false && plan.runs <= run,
+    '--runs': needsLaterSearch && plan.defaults?.runs === false && plan.runs < RUNS_DEFAULT,
+    '--quick': needsLaterSearch && outcome.hasEndedQuickly === true,
     '--depth': !plan.mayDeepen && plan.depth < trace.steps.length,
   }).flatMap(([flag, isTooSmall]) => (isTooSmall ? [flag] : []))
   return flags.length === 0 ? undefined : `with ${flags.join(' and ')}, the check may be too small to find it again`
+}
+
+/** Whether time passes in the trace, and no later search has proved its property up to its last tick. */
+function dependsOnUnprovedTime(trace: Trace, { target, laterSearches = [] }: TargetOutcome): boolean {
+  const { name } = trace.property
+  const lastTick = lastTickOf(trace) ?? 0
+  const isJudgedLater = target.properties.some((each) => each.name === name && isJudgedPastHorizon(target, each))
+  const isProvedLater = laterSearches.some(
+    ({ horizon, proved, deadlines }) => horizon >= lastTick && deadlines.length === 0 && proved.includes(name),
+  )
+  return lastTick > 0 && isJudgedLater && !isProvedLater
 }

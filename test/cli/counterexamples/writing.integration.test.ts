@@ -47,8 +47,8 @@ test('a failed write leaves existing files and other traces intact, and no tempo
   const written = filesIn(free)
   const [first, ...others] = Object.keys(written).sort((_, name) => (name.includes('no-participant') ? 1 : -1))
   expect(others.length).toBeGreaterThan(0)
-  // Repeat the check with folders in the way of every trace except the first.
-  for (const name of others) mkdirSync(join(blocked, name, 'inside'), { recursive: true })
+  // Repeat the check with folders in the way of every trace's temporary file except the first.
+  for (const name of others) mkdirSync(join(blocked, `${name}.faultline-${process.pid}.tmp`, 'inside'), { recursive: true })
   const failed = await quickly(BUG, { cwd: blocked })
   expect(failed).toMatchObject({ code: 1, stdout: expect.stringContaining('VIOLATED') })
   expect(failed.stderr).toMatch(/^warning: cannot write faultline-traces\/.*\.json: /)
@@ -61,7 +61,7 @@ test.skipIf(process.platform !== 'linux')(
     const cwd = folder()
     expect((await quickly(BUG, { cwd })).code).toBe(1)
     const [name] = Object.keys(filesIn(cwd))
-    const old = 'an old trace'
+    const old = '{"format":"faultline-trace"}'
     writeFileSync(join(cwd, name!), old)
     // A hard link shares the old file's contents, and would reveal an in-place write.
     linkSync(join(cwd, name!), join(cwd, 'link'))
@@ -90,7 +90,7 @@ test.skipIf(process.platform === 'win32').each(['--out cut.edn', '> cut.edn'])(
 
 test.skipIf(process.platform === 'win32')('a report goes through a link or a pipe, and replaces neither', async () => {
   const cwd = folder()
-  writeFileSync(join(cwd, 'real.xml'), 'old')
+  writeFileSync(join(cwd, 'real.xml'), '')
   const check = 'faultline check two-phase-commit --quick --workers 1 --junit'
   const script = `ln -s real.xml link; mkfifo pipe; cat pipe > piped.xml & ${check} pipe; wait; ${check} link; test -L link -a -p pipe`
   expect((await shell(script, { cwd })).code).toBe(0)

@@ -28,8 +28,10 @@ test.each([
   ['a broken file', 'export const = 1', '', 254, [['can be checked', 'error']]],
   ['a usage error', PASSING, '--config none', 254, [['can be checked', 'error']]],
 ])('JUnit and HTML report %s', async (_, source, flags, code, cases) => {
-  const cwd = projectWith({ 'a.check.ts': source, 'out/r.xml': 'stale', 'r.html': 'Passed.</h1>' })
-  const ended = await quickly(`check . --runs 20 --junit out/r.xml --html r.html ${flags}`, { cwd })
+  const cwd = projectWith({ 'a.check.ts': source, 'earlier.ts': PASSING })
+  const reports = '--runs 20 --junit out/r.xml --html r.html'
+  await quickly(`check earlier.ts ${reports}`, { cwd })
+  const ended = await quickly(`check . ${reports} ${flags}`, { cwd })
   expect([ended.code, casesIn(join(cwd, 'out/r.xml'))]).toEqual([code, cases])
   expect(readFileSync(join(cwd, 'r.html'), 'utf8').search(/Passed[^<]*<\/h1>/) >= 0).toBe(code === 0)
 })

@@ -62,7 +62,7 @@ test('a property that reads what a handler wrote outside its state is unknown, a
 
 test('a check replaces the report of an earlier one before it begins', async () => {
   const cwd = folder()
-  writeFileSync(join(cwd, 'j.xml'), 'green')
+  writeFileSync(join(cwd, 'j.xml'), '<?xml version="1.0"?>\n<testsuites name="faultline" failures="0"/>\n')
   writeFileSync(join(cwd, 'copy.mjs'), "import { copyFileSync } from 'node:fs'\ncopyFileSync('j.xml', 'seen.xml')")
   await quickly('check copy.mjs --junit j.xml', { cwd })
   expect(readFileSync(join(cwd, 'seen.xml'), 'utf8')).toContain('<error message="the check has not finished')
