@@ -42,7 +42,7 @@ function dependsOnUnprovedTime(trace: Trace, { target, laterSearches = [] }: Tar
   const lastTick = lastTickOf(trace) ?? 0
   const isJudgedLater = target.properties.some((each) => each.name === name && isJudgedPastHorizon(target, each))
   const isProvedLater = laterSearches.some(
-    ({ horizon, proved, deadlines }) => horizon >= lastTick && deadlines.length === 0 && proved.includes(name),
+    ({ horizon, proved }) => horizon >= lastTick && proved.includes(name),
   )
   return lastTick > 0 && isJudgedLater && !isProvedLater
 }

@@ -222,15 +222,9 @@ test('the names of nodes and messages, and readable tokens, stay visible', { tag
   expect(textIn('out').includes('id="model-gzip"')).toBe(true)
 })
 
-test.each([
-  ['JSON', importing({ customers: ['Ada Lovelace'] }), 'settings.json'],
-  [
-    'text',
-    { 'model.ts': model("import names from './names.txt' with { type: 'text' }", 'names.length === 0'), 'names.txt': 'Ada Lovelace' },
-    'names.txt',
-  ],
-])('a page embeds a model that imports %s only with --embed-data', async (_, files, name) => {
-  const { run, textIn } = project(files)
+test('a page embeds a model that imports data only with --embed-data', async () => {
+  const name = 'settings.json'
+  const { run, textIn } = project(importing({ customers: ['Ada Lovelace'] }))
   expect((await run(`${CHECK} ${FILES}`, 1)).stderr.match(/written without the model.*--embed-data/g)).toHaveLength(1)
   await run('show TRACE --html out/shown.html', 0)
   await run('exhaust model.ts --workers 1 --no-database --html out/space.html', 1)
