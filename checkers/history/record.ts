@@ -8,6 +8,7 @@ import {
   checkOptionNames,
   type EventType,
   sameValue,
+  stringifyThrown,
   suggestName,
   type Value,
   warnCaller,
@@ -111,7 +112,7 @@ export function record<Client extends object>(client: Client, options: RecordOpt
       answer = await invoke()
     } catch (error) {
       const type = classify(error, call)
-      line(type, { ...argument, error: error instanceof Error ? error.message : String(error) })
+      line(type, { ...argument, error: error instanceof Error ? error.message : stringifyThrown(error) })
       if (type === 'fail') idle.push(process)
       throw error
     }

@@ -9,7 +9,11 @@
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
+<<<<<<< HEAD
 import { holdsSecret } from '../../../kernel/base/secrets/index.js'
+=======
+import { decodeFile } from '../../../checkers/history/bytes/index.js'
+>>>>>>> main
 import { canonicalText } from '../../../kernel/index.js'
 import {
   formatTrace,
@@ -63,7 +67,7 @@ function entryNames(folder: string): string[] {
 /** A missing file causes no warning: a concurrent check may have removed it since it was listed. */
 function textOf(file: string): string | undefined {
   try {
-    return readFileSync(file, 'utf8')
+    return decodeFile(readFileSync(file), file)
   } catch (error) {
     if (!isMissing(error)) warn(`cannot read ${file}: ${(error as Error).message}`)
     return undefined
@@ -149,7 +153,7 @@ export function privacyOf(trace: Trace): WriteOptions {
 
 function isSameFailure(file: string, trace: Trace): boolean {
   try {
-    return failureIdentity(parseTraceOfAny(readFileSync(file, 'utf8'), file)) === failureIdentity(trace)
+    return failureIdentity(parseTraceOfAny(decodeFile(readFileSync(file), file), file)) === failureIdentity(trace)
   } catch {
     return false // never overwrite a file that cannot be parsed
   }
