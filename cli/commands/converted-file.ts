@@ -2,14 +2,14 @@
 import { readFileSync } from 'node:fs'
 import type { writtenFormats } from '../../checkers/history/internal.js'
 import { expectReplaceable } from '../../runner/options/index.js'
-import { inBatches, isReplaceable, statOf, writePieces } from '../../runner/platform/index.js'
+import { inBatches, statOf, writePieces } from '../../runner/platform/index.js'
 
 type WrittenFormat = (typeof writtenFormats)[number]
 
 /** Throws `UsageError` if `file` is neither a conversion nor equal to this one. It is private if its `source` is. */
 export function writeConverted(file: string, lines: () => Iterable<string>, to: WrittenFormat, source: string): void {
   // A conversion that was redirected to the file, or that an earlier release wrote, has no mark.
-  if (!isReplaceable(file, 'conversion') && hasContent(file, lines())) return
+  if (statOf(file)?.isFile() && hasContent(file, lines())) return
   expectReplaceable('--out', file, 'conversion')
   const status = statOf(source)
   const isPrivate = status?.isFile() === true && (status.mode & 0o077) === 0

@@ -1,8 +1,9 @@
 /** The report files of `check`: `--report`, `--html` and `--junit`. */
 import { dirname } from 'node:path'
 import type { CheckFlags, CheckRun } from '../../runner/check/index.js'
-import type { OutputFlags, SourceFlags } from '../../runner/options/index.js'
+import type { OutputFlags } from '../../runner/options/index.js'
 import { isStream, statOf, writeText } from '../../runner/platform/index.js'
+import type { SourceFlags } from '../pages/source-flags.js'
 import { print } from '../print.js'
 import type { DrawnProperties } from '../text/counterexample-text.js'
 

@@ -7,8 +7,8 @@ import { editOfTrace, findDurableHint } from '../../runner/causes/index.js'
 import type { CheckRun, TargetOutcome } from '../../runner/check/index.js'
 import { counterexampleNotes } from '../../runner/counterexamples/index.js'
 import { configName } from '../../runner/loading/index.js'
-import type { SourceFlags } from '../../runner/options/index.js'
-import { type OutputNamer, outputNamer, relativeTo, traceName, writeText } from '../../runner/platform/index.js'
+import type { SourceFlags } from './source-flags.js'
+import { outputNamer, relativeTo, traceName, writeText } from '../../runner/platform/index.js'
 import type { Trace } from '../../traces/index.js'
 import { codeNotes } from '../../traces/render/index.js'
 import { type DrawnProperties, runsToDraw, unexpectedRuns } from '../text/counterexample-text.js'
@@ -77,7 +77,7 @@ export async function writeCounterexamples(
   folder: string,
   content: PageContent,
   nameOf: (property: string) => string,
-  free: OutputNamer = outputNamer('page'),
+  free = outputNamer('page'),
 ): Promise<Map<string, string>> {
   const pages = new Map<string, string>()
   for await (const [name, html] of counterexamplePages(source, folder, content)) {

@@ -6,7 +6,7 @@ import { isHistoryProperty, isScript } from '../../kernel/base/property-kinds/in
 import { ModelError } from '../../kernel/index.js'
 import { codeOfTrace, pageNamer } from '../../runner/causes/index.js'
 import { modelOf, notesOnTrace, replayOnModel, type TracedModel } from '../../runner/counterexamples/index.js'
-import type { SourceFlags } from '../../runner/options/index.js'
+import type { SourceFlags } from './source-flags.js'
 import { UsageError } from '../../runner/platform/index.js'
 import { systemOf, type Trace, type TraceCode } from '../../traces/index.js'
 import { codeNotes, type Note } from '../../traces/render/index.js'

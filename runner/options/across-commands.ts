@@ -116,9 +116,6 @@ export const SOURCE_OPTION = inGroup('Files', {
   ),
 })
 
-/** What pages may show of the model. `--no-source` overrides `--embed-data`. */
-export interface SourceFlags extends FlagsOf<typeof SOURCE_OPTION> {}
-
 export const TRACE_FILE_OPTIONS = inGroup('Files', {
   /** Write counterexamples to this folder. Default: no files are written. */
   out: option(folder, 'where to write traces', { defaultText: 'faultline-traces' }),

@@ -10,7 +10,6 @@ export {
   SEED_MAX,
   SEED_OPTION,
   SOURCE_OPTION,
-  type SourceFlags,
   TARGET_OPTIONS,
   type TargetFlags,
   TIME_OPTION,

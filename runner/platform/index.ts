@@ -24,8 +24,7 @@ export {
   writeText,
 } from './files.js'
 export { expectNodeInternals } from './node-internals.js'
-export { isReplaceable } from './output-kinds.js'
-export { type OutputNamer, outputNamer } from './output-names.js'
+export { outputNamer } from './output-names.js'
 export { DIGESTS, isBuilt, OWN_FOLDER, PACKAGE, PARTS, programUrl, TEMPLATE, VIEWER } from './package-paths.js'
 export {
   createRedactor,

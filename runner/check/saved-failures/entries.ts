@@ -9,11 +9,8 @@
 
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
-<<<<<<< HEAD
-import { holdsSecret } from '../../../kernel/base/secrets/index.js'
-=======
 import { decodeFile } from '../../../checkers/history/bytes/index.js'
->>>>>>> main
+import { holdsSecret } from '../../../kernel/base/secrets/index.js'
 import { canonicalText } from '../../../kernel/index.js'
 import {
   formatTrace,
