@@ -109,8 +109,8 @@ function searchExtent(
 ): Extent {
   const { report, target, properties } = outcome
   const time = report === undefined ? '' : `, in ${outcome.seconds.toFixed(1)} s`
-  const resume = isResumable && argv ? [resumeStep(argv, outcome.isOverMemoryLimit === true)] : undefined
   const checked = [[...extentPhrases(outcome, false), ...furtherWorkPhrases(outcome)].join(', ') + time]
+  const resume = isResumable && argv ? [resumeStep(argv, outcome.isOverMemoryLimit === true, report?.end)] : undefined
   if (report === undefined || isRefused(report))
     return { scope: [], assumes: [], checked, notChecked: [], next: resume ?? [] }
   const setting = { target, budgets: report.budgets, activity: report.activity }
