@@ -1,4 +1,4 @@
-/** Every export is permanent, so a new one must also be added to tools/exports.json. */
+/** Users may rely on every listed export, so a new one is a decision, which tools/exports.json records. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs'
 import { posix } from 'node:path'
 import { expect, test } from 'vitest'

@@ -196,7 +196,7 @@ const models = {
   file: 'models.md',
   summary:
     'The protocols, variants, configurations, types and handlers of each model, by source file. The package includes these\n' +
-    'sources, with their doc comments. Other exports are internal helpers, which remain only for compatibility.',
+    'sources, with their doc comments.',
 }
 
 /** The text of each page, by its path in the repository. */

@@ -42,6 +42,8 @@ function entryFilePattern(path) {
       '!**/{index,internal}.js',
       '!**/properties/suites/*/suite.js',
       '!**/test/**',
+      // A model's index.ts is public, and holds only what the author of a variant needs.
+      ...(isWithin(path, 'properties') ? ['!**/models/*/**'] : []),
       ...(path === 'traces/viewer' ? [VIEWER_EXPLORE] : []),
     ],
   }

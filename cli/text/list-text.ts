@@ -72,7 +72,7 @@ export function protocolText(suite: Suite, flags: OutputFlags): string {
     ({ protocol, caughtBy, config, shortest, about, exhaustive = [] }) =>
       `    ${String(protocol.variant).padEnd(26)} caught by '${findTitle(suite.properties, caughtBy)}' in ${config}${shortest === undefined ? '' : `, in ${count(shortest, 'step')}`}${about ? `${below}${colors.dim(about)}` : ''}${exhaustive.map((one) => `${below}${colors.dim(`exhaustive: ${exhaustiveText(one)}`)}`).join('')}`,
   )
-  const exhaustive = (suite.exhaustive ?? []).map((one) => `    ${exhaustiveText(one)}`)
+  const exhaustive = suite.exhaustive.map((one) => `    ${exhaustiveText(one)}`)
   const section = (title: string, lines: readonly string[]) => listSection(title, lines, style)
   const definitions = (entries: Readonly<Record<string, string>>) =>
     Object.entries(entries).flatMap(([name, text]) =>

@@ -42,10 +42,10 @@ export interface CassandraStore {
     grace: (config: Config) => number
     /** Whether messages delayed for the whole grace period are dropped. */
     dropsLate: boolean
-    /** What a coordinator does when a replica reports an error: wait for the others (the default), count it as a copy, or fail the write. */
-    afterWriteError?: 'wait' | 'count' | 'fail'
-    /** Whether a restart applies this failed write from the commit log, although its tombstone may be gone. Default: none is applied. */
-    replays?: (cell: Cell, context: Context) => boolean
+    /** What a coordinator does when a replica reports an error: wait for the others, count it as a copy, or fail the write. */
+    afterWriteError: 'wait' | 'count' | 'fail'
+    /** Whether a restart applies this failed write from the commit log. The tombstone that covered it may be gone by then. */
+    replays: (cell: Cell, context: Context) => boolean
   }
 }
 
@@ -64,7 +64,7 @@ export const Task = Record({
 })
 export type Task = ReturnType<typeof Task>
 
-const replicaFields = {
+export const Replica = Record({
   role: 'replica' as const,
   cell: Cell(),
   /** Hints for replicas that did not acknowledge a write in time. */
@@ -76,22 +76,11 @@ const replicaFields = {
   agreed: Set<NodeId>(),
   /** Time of the last addition to `agreed`. */
   agreedAt: 0,
-}
-
-/** Optional, so that the exported handlers also accept a state that was written without them. */
-type ErrorFields = {
   /** The latest failed write that is in the commit log, but not in `cell`. */
-  unapplied?: Cell | null
+  unapplied: null as Cell | null,
   /** Where the next write from a coordinator fails, if it does. */
-  failsNext?: 'before-log' | 'after-log' | null
+  failsNext: null as 'before-log' | 'after-log' | null,
   /** The number of errors reported so far. */
-  errors?: number
-}
-
-export const Replica = Record<typeof replicaFields & ErrorFields>({
-  ...replicaFields,
-  unapplied: null,
-  failsNext: null,
   errors: 0,
 })
 export type Replica = ReturnType<typeof Replica>

@@ -8,7 +8,7 @@ import { backgroundEffects, storeIfNewer } from './storage.js'
 import { Cell, type Context, choose, next, type Replica, send, setTimer } from './vocabulary.js'
 
 /** Lets the replica become overloaded while it has errors left. */
-export const overloadTimer = ({ errors = 0 }: Replica, { config }: Context) =>
+export const overloadTimer = ({ errors }: Replica, { config }: Context) =>
   errors < (config.errors ?? 0) ? [setTimer('overload')] : []
 
 /** Chooses how the next write fails. The handler of the write does not choose, because variants read its result. */
@@ -20,7 +20,7 @@ export const overload = (state: Replica) =>
 
 /** Reports an error to the coordinator, and leaves the write in the commit log if it got that far. */
 export function failWrite(state: Replica, coordinator: NodeId, op: OpId, cell: Cell, context: Context) {
-  const { failsNext, errors = 0, unapplied = null } = state
+  const { failsNext, errors, unapplied } = state
   const isLogged = failsNext === 'after-log' && context.rules.wins(cell, unapplied ?? Cell())
   const failed = state.merge({ failsNext: null, errors: errors + 1, unapplied: isLogged ? cell : unapplied })
   return next(
@@ -36,5 +36,5 @@ export function replayLog(state: Replica, context: Context): Replica {
   const { unapplied } = state
   if (!unapplied) return state
   const emptied = state.remove('unapplied')
-  return context.rules.replays?.(unapplied, context) ? storeIfNewer(emptied, unapplied, context) : emptied
+  return context.rules.replays(unapplied, context) ? storeIfNewer(emptied, unapplied, context) : emptied
 }

@@ -1,6 +1,6 @@
 /** A node as the leaseholder of its keys: multi-version reads, intents and the timestamp cache. */
 import type { OpId, Transition } from '../../kernel/index.js'
-import { listAt } from '../stores/index.js'
+import { listAt } from '../stores/transactions.js'
 import { type Context, LastRead, type Node, next, type Request, send, Version } from './state.js'
 
 const block = (state: Node, request: Request) => next(state.set('blocked', state.blocked.push(request)))

@@ -12,7 +12,8 @@
  */
 import type { OpId, Transition } from '../../kernel/index.js'
 import { findUnknownNode } from '../shared/requests.js'
-import { appendsOf, deliverLocally, keysRead, ownerOf, ownersOf, responseOf, stepsOf } from '../stores/index.js'
+import { deliverLocally, stepsOf } from '../stores/index.js'
+import { appendsOf, keysRead, ownerOf, ownersOf, responseOf } from '../stores/transactions.js'
 import { configs, fields } from './configs.js'
 import { execute, resolve } from './leaseholder.js'
 import {

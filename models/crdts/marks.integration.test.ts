@@ -2,8 +2,9 @@
 import fc from 'fast-check'
 import { is, Record } from 'immutable'
 import { expect, test } from 'vitest'
-import { isIncluded, type StateBasedName, stateBased, type Update } from './index.js'
+import { type StateBasedName, stateBased, type Update } from './index.js'
 import { marks } from './marks.js'
+import { isIncluded } from './types/index.js'
 import { wideWorkloads } from './workloads.js'
 
 const replicas = ['replica1', 'replica2', 'replica3']

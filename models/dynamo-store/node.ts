@@ -31,9 +31,7 @@ const mayLoseDisk = ({ config }: Context): boolean => (config.faults.wipe ?? 0) 
  * The id of the write stands for the timestamp or random number that makes a real epoch unique.
  */
 const withEpoch = (state: Node, op: OpId, context: Context): Node =>
-  mayLoseDisk(context)
-    ? state.set('epoch', context.rules.actor?.(state, `${context.self}/${op}`, context.self) ?? null)
-    : state
+  mayLoseDisk(context) ? state.set('epoch', context.rules.actor(state, `${context.self}/${op}`, context.self)) : state
 
 /** Stores a write's version. It is replicated with all siblings, so that version histories have no gaps. */
 function addVersion(state: Node, items: Version['items'], past: Version['past'], { self, rules }: Context): Node {

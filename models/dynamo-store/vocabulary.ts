@@ -31,9 +31,9 @@ export interface DynamoStore {
     context: (known: History) => History
     /**
      * The name under which a node that can lose its disk numbers its next version. `unused` is a name that no version has.
-     * A node may keep a name only while it knows every number that it has issued under it. Default: its own id.
+     * A node may keep a name only while it knows every number that it has issued under it.
      */
-    actor?: (state: Node, unused: string, self: NodeId) => string
+    actor: (state: Node, unused: string, self: NodeId) => string
   }
 }
 

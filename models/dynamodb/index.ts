@@ -1,4 +1,4 @@
 /** DynamoDB's replication groups and global tables, and their planted bugs. */
 export { type Config, configs, fields } from './configs.js'
-export { dynamoDb, NO_LEASE } from './model.js'
+export { dynamoDb } from './model.js'
 export { lastArrivalWins, overlappingLeases } from './variants.js'

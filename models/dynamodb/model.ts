@@ -13,7 +13,7 @@
  *   service makes a best effort to find the last writer; connections are FIFO and lossless.
  */
 import { findUnknownNode, idsOf } from '../shared/requests.js'
-import { writeOf } from '../stores/index.js'
+import { writeOf } from '../stores/registers.js'
 import { type Config, configs, fields } from './configs.js'
 import { putInRegion, replicate } from './global-table.js'
 import { accept, accepted, campaign, get, prepare, promise, put, readLocally } from './replication-group.js'

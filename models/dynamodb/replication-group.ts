@@ -1,7 +1,8 @@
 /** Multi-Paxos among the three replicas of a partition. A quorum is a replica and any one of its peers. */
 import type { List } from 'immutable'
 import type { OpId, Received } from '../../kernel/index.js'
-import { latestValue, type Write } from '../stores/index.js'
+import type { Write } from '../stores/index.js'
+import { latestValue } from '../stores/registers.js'
 import { type Context, cancelTimer, complete, type DynamoDb, fail, next, peersOf, type Replica, send } from './state.js'
 
 export const NO_LEASE = 'no leader with a lease'

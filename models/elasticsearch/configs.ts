@@ -1,7 +1,9 @@
 /** Configurations of Elasticsearch. */
 import type { Faults, Fields } from '../../kernel/index.js'
 import { findUnknownNode, idsOf } from '../shared/requests.js'
-import { connectionFaults, type RegisterClients, readAt, registerClientsField, writeAt } from '../stores/index.js'
+import { connectionFaults } from '../stores/faults.js'
+import { type RegisterClients, readAt, writeAt } from '../stores/index.js'
+import { registerClientsField } from '../stores/registers.js'
 
 export interface Config {
   copies: number

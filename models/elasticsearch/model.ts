@@ -12,7 +12,8 @@
  */
 import { Map, Record, Set } from 'immutable'
 import { type Context as ContextOf, type NodeId, type OpId, vocabulary } from '../../kernel/index.js'
-import { type RegisterRequest, Write, writeOf } from '../stores/index.js'
+import { type RegisterRequest, Write } from '../stores/index.js'
+import { writeOf } from '../stores/registers.js'
 import { type Config, configs, conflict, fields } from './configs.js'
 
 const Indexed = Record({ write: Write(), term: 0, seqNo: 0 })

@@ -1,6 +1,8 @@
 /** Configurations of HBase. */
 import type { Faults, Fields } from '../../kernel/index.js'
-import { connectionFaults, type RegisterClients, readAt, registerClientsField, writeAt } from '../stores/index.js'
+import { connectionFaults } from '../stores/faults.js'
+import { type RegisterClients, readAt, writeAt } from '../stores/index.js'
+import { registerClientsField } from '../stores/registers.js'
 
 export interface Config {
   sessionExpires: boolean

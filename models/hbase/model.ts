@@ -13,7 +13,8 @@
 import { List, Record } from 'immutable'
 import { type Context, type NodeId, vocabulary } from '../../kernel/index.js'
 import { findUnknownNode } from '../shared/requests.js'
-import { latestValue, type RegisterRequest, type Write, writeOf } from '../stores/index.js'
+import type { RegisterRequest, Write } from '../stores/index.js'
+import { latestValue, writeOf } from '../stores/registers.js'
 import { type Config, configs, fields } from './configs.js'
 
 export interface HBase {

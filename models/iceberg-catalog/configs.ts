@@ -1,13 +1,8 @@
 /** Configurations of an Iceberg table. */
 import type { Faults, Fields } from '../../kernel/index.js'
-import {
-  appendTo,
-  connectionFaults,
-  type PinnedTransactions,
-  readList,
-  transactionAt,
-  transactionClientsField,
-} from '../stores/index.js'
+import { connectionFaults } from '../stores/faults.js'
+import { appendTo, type PinnedTransactions, readList, transactionAt } from '../stores/index.js'
+import { transactionClientsField } from '../stores/transactions.js'
 
 export interface Config {
   isolation: 'serializable' | 'snapshot'

@@ -1,4 +1,4 @@
 /** Raft with one lying server, and a variant with a planted bug. */
 export { type Config, configs, fields } from './configs.js'
-export { LIAR, type RaftByzantine, raftByzantine } from './model.js'
+export { type RaftByzantine, raftByzantine } from './model.js'
 export { skipsLogComparison } from './variants.js'

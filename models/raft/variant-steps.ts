@@ -1,5 +1,6 @@
 /** The core's functions with the `raft` model's context as argument, for the authors of variants. */
-import type { NodeId, OpId } from '../../kernel/index.js'
+import type { RecordOf } from 'immutable'
+import type { NodeId, OpId, Transition } from '../../kernel/index.js'
 import { asRestarted } from './cluster.js'
 import * as election from './core/election.js'
 import * as logs from './core/log.js'
@@ -8,7 +9,7 @@ import * as replication from './core/replication.js'
 import * as core from './core/state.js'
 import * as register from './register.js'
 import { coreOf } from './server.js'
-import { type Context, next, type Server, type Step, type send } from './state.js'
+import { type Context, cancelTimer, next, type Server, type Step, type send, setTimer } from './state.js'
 
 type Log = logs.Log
 type Received<Type> = messages.From<Extract<messages.Message, { type: Type }>>
@@ -46,3 +47,27 @@ export const applyUpTo = (state: Server, commitIndex: number, { self, nodes, rul
 export const answer: (op: OpId, client: NodeId, value: number | null, context: Context) => Effect = register.answer
 /** Makes a restarted server a follower. */
 export const restarted = (server: Server): Step => next(asRestarted(server))
+
+/** A server record with extra fields. Raft's handlers only use `set` and `merge`, which preserve them. */
+type Extended = { toObject(): ReturnType<Server['toObject']> }
+const asRaft = (state: Extended): Server => state as Server
+
+/** Runs a handler of `raft` on a record with extra fields. Its `log` is taken for the whole log, so an offset is hidden. */
+export function inRaft<S extends Extended>(state: S, handle: (server: Server) => Step): Transition<S> {
+  if (logs.offsetOf(asRaft(state)) === 0) return handle(asRaft(state)) as unknown as Transition<S>
+  const record = state as unknown as RecordOf<{ compacted: unknown }>
+  const { state: after, effects } = handle(record.delete('compacted') as unknown as Server)
+  return next((after as unknown as typeof record).set('compacted', record.compacted) as unknown as S, ...effects)
+}
+
+/** Overrides Raft's timer effects: heartbeats are disabled, and only eligible non-leaders get an election timer. */
+export function withElectionTimer<S extends Extended>(
+  { state, effects }: Transition<S>,
+  mayStand: boolean,
+): Transition<S> {
+  const others = effects.filter(
+    (each) => !('timer' in each && (each.timer === 'election' || each.timer === 'heartbeat')),
+  )
+  const isSet = mayStand && asRaft(state).role !== 'leader'
+  return next(state, ...others, isSet ? setTimer('election') : cancelTimer('election'))
+}

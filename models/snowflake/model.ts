@@ -10,7 +10,8 @@
  */
 import { vocabulary } from '../../kernel/index.js'
 import { findUnknownNode } from '../shared/requests.js'
-import { SESSIONS, type Warehouse, warehouseRoles } from '../stores/index.js'
+import { type Warehouse, warehouseRoles } from '../stores/index.js'
+import { SESSIONS } from '../stores/warehouse.js'
 import { type Config, configs, fields } from './configs.js'
 
 const { protocol } = vocabulary<Warehouse<Config>>()

@@ -1,14 +1,9 @@
 /** Configurations of Spanner. */
 import type { Faults, Fields } from '../../kernel/index.js'
 import { findUnknownNode } from '../shared/requests.js'
-import {
-  appendTo,
-  connectionFaults,
-  type PinnedTransactions,
-  readList,
-  transactionAt,
-  transactionClientsField,
-} from '../stores/index.js'
+import { connectionFaults } from '../stores/faults.js'
+import { appendTo, type PinnedTransactions, readList, transactionAt } from '../stores/index.js'
+import { transactionClientsField } from '../stores/transactions.js'
 
 export interface Config {
   epsilon: number

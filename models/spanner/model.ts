@@ -12,19 +12,8 @@
  */
 import { List, Map, Record } from 'immutable'
 import { type Context as ContextOf, type NodeId, type OpId, type Transition, vocabulary } from '../../kernel/index.js'
-import {
-  appendsOf,
-  deliverLocally,
-  keysRead,
-  listAt,
-  ownerOf,
-  ownersOf,
-  responseOf,
-  type Step,
-  stepsOf,
-  type TransactionRequest,
-  withResults,
-} from '../stores/index.js'
+import { deliverLocally, type Step, stepsOf, type TransactionRequest, withResults } from '../stores/index.js'
+import { appendsOf, keysRead, listAt, ownerOf, ownersOf, responseOf } from '../stores/transactions.js'
 import { type Config, configs, conflict, fields } from './configs.js'
 
 /** Timestamps per tick. The finer unit keeps timestamps increasing within one tick. */

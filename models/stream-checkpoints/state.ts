@@ -118,18 +118,14 @@ export type Operator = ReturnType<typeof Operator>
 
 export type FlushError = 'error before the flush' | 'error after the flush'
 
-const tableFields = {
+export const Table = Record({
   role: 'table' as const,
   /** The counts visible to readers. */
   counts: Map<string, number>(),
   /** The orders in each uncommitted transaction. */
   open: Map<string, List<Order>>(),
   committed: Set<string>(),
-}
-
-/**
- * `errors` lists those reported so far, which count against the budget. It is optional, so that the exported handlers also
- * accept a state that was written without it.
- */
-export const Table = Record<typeof tableFields & { errors?: List<FlushError> }>({ ...tableFields, errors: List() })
+  /** The errors reported so far, which count against the budget. */
+  errors: List<FlushError>(),
+})
 export type Table = ReturnType<typeof Table>

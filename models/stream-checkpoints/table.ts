@@ -7,7 +7,7 @@ const add = (state: Table, city: string): Table => state.setIn(['counts', city],
 
 /** A flush that fails before its effect loses the transaction's orders. The operator cannot tell whether it did. */
 function flushTransaction(state: Table, { from, transaction }: Received<'flush-transaction'>, { config }: Context) {
-  const { errors = List<FlushError>() } = state
+  const { errors } = state
   if (errors.size >= (config.errors ?? 0)) return next(state)
   const failure = (table: Table, error: FlushError) =>
     next(table.set('errors', errors.push(error)), send(from, { type: 'flush-failed', transaction }))

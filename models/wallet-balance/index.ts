@@ -1,4 +1,4 @@
 /** A wallet whose top-up writes the whole balance, and variants with planted bugs. */
-export { AMOUNT, type Config, configs, fields, OPENING_BALANCE } from './configs.js'
+export { type Config, configs, fields } from './configs.js'
 export { type WalletBalance, walletBalance } from './model.js'
 export { conflictKeepsBalance, replicatesOutOfOrder } from './variants.js'

@@ -13,7 +13,7 @@ interface Answer {
   readonly type: JudgingJob['type']
   /** The first run, if the job is a batch that a worker may have started ahead of need. */
   readonly start: number | undefined
-  /** Absent from the logs of an earlier release's shards. */
+  /** Absent if the job compared no steps. */
   readonly compared: ComparedSteps | undefined
 }
 

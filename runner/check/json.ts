@@ -88,8 +88,6 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
     verdict: outcome.verdict,
     asExpected: outcome.asExpected,
     ...(isHarmlessBug(outcome) && { noLongerCaught: true }),
-    // Random runs never cover everything.
-    complete: false,
     proved: isTargetProved(outcome),
     provedScopes: provedScopesOf(outcome).map((scope) => ({
       ...scopeLimits(scope.budgets, outcome.budgets!),

@@ -53,8 +53,6 @@ export interface TargetOutput {
   readonly asExpected: boolean | null
   /** Present for a planted bug of the original that was not caught in an edited copy. That counts as expected. */
   readonly noLongerCaught?: true
-  /** Always false, because random runs are not exhaustive. See `proved`. */
-  readonly complete: false
   /**
    * Whether a search visited every reachable state of this configuration, and every safety property that is expected to hold
    * does so, not vacuously. False if there is no such property.

@@ -9,7 +9,7 @@ import { shippedSuite } from './shipped.js'
 /** Returns none if the suite declares its own. The base's suite is one of `suites`, or a shipped one. */
 export async function inheritedScopesOf(suite: Suite, suites: readonly Suite[]): Promise<Exhaustive[]> {
   const { variant, definition } = suite.protocol
-  const base = variant === null || suite.exhaustive?.length ? undefined : await declaringSuite(suite.protocol, suites)
+  const base = variant === null || suite.exhaustive.length ? undefined : await declaringSuite(suite.protocol, suites)
   if (base === undefined) return []
   const added = suite.properties.filter(({ name }) => !base.properties.some((each) => each.name === name))
   // The first is the default, and a known violation would end its search.

@@ -69,7 +69,7 @@ export interface Target {
 }
 
 export const exhaustiveScopesOf = ({ suite, inheritedScopes }: Target): readonly Exhaustive[] =>
-  inheritedScopes ?? suite.exhaustive ?? []
+  inheritedScopes ?? suite.exhaustive
 
 export const configName = ({
   config,
@@ -287,8 +287,7 @@ function checkedConfig(
  * recorded counts.
  */
 function exhaustiveConfigsOf(suite: Suite, variant: string | null, inherited?: readonly Exhaustive[]) {
-  // A suite may come from an older copy of Faultline.
-  const all = inherited ?? suite.exhaustive ?? []
+  const all = inherited ?? suite.exhaustive
   if (variant === null) return { own: all, others: [] }
   const own = suite.variants.find(({ protocol }) => protocol.variant === variant)?.exhaustive ?? []
   return { own, others: all.map(({ found: _, ...rest }) => rest) }

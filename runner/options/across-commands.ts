@@ -20,7 +20,7 @@ const seed: OptionType<number> = {
   },
 }
 
-/** A flag that is given once stays a string, as the shards of every release record it. */
+/** A flag that is given once stays a string. */
 const propertyNames: OptionType<string | readonly string[], string> = {
   expected: text.expected,
   parse: (value) => (Array.isArray(value) && value.length > 1 ? optionTypes.listOf(text) : text).parse(value),

@@ -11,7 +11,7 @@ export const ALL_MODES = 'all'
 interface OptionScope<Mode extends string, Value> {
   /** In any other mode, the option gets a warning. */
   readonly in: readonly Mode[]
-  /** The modes in which it is an error instead. Adding one for a released option breaks compatibility. */
+  /** The modes in which it is an error instead. */
   readonly refusedIn?: Refusals<Mode>
   /** Selects the values that the scope concerns. Any other, such as a budget of 0, is honoured in all modes. */
   when?(value: Value): boolean

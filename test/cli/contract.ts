@@ -164,7 +164,6 @@ export const schemas = {
         config: text,
         verdict,
         asExpected: { type: ['boolean', 'null'] },
-        complete: { type: 'boolean' },
         bounds: object({ runs: count, 'steps?': count, depth: count }),
         runs: count,
         steps: count,

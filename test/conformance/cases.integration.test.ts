@@ -19,9 +19,6 @@ const CASES_IN_EVERY_RUN = [
   'migration-uses-app-connection',
 ]
 
-/** It asks for strings in fields that programs of the releases read as objects (docs/results/exports.md). */
-const STATED_LIMIT = 'checkers/inputs/itf-metadata'
-
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 const pathOf = ({ inputs, name }: Case): string => `${inputs}/${name}`
 const isInEveryRun = ({ inputs, name }: Case): boolean =>
@@ -42,7 +39,7 @@ const cases = findCases(data)
 const missing = FOLDERS_IN_EVERY_RUN.find((inputs) => !cases.some((each) => each.inputs === inputs))
 if (missing !== undefined) reportMissing(missing)
 
-for (const each of cases.filter((each) => pathOf(each) !== STATED_LIMIT)) {
+for (const each of cases) {
   const { command, exitCodes, pattern } = each
   const options = { tags: isInEveryRun(each) ? [] : ['long'], timeout: LONG.testMs }
   test.concurrent(`${pathOf(each)}: ${command}`, options, async ({ expect, onTestFinished }) => {

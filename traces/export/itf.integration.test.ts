@@ -80,7 +80,7 @@ test('every trace is written as ITF, hostile names and values as text', () => {
       const { text, losses } = toItfTrace(trace)
       const { states, ...rest } = read(text)
       expect(states).toHaveLength(trace.steps.length + 1)
-      expect(rest['#meta']).toMatchObject({ lost: losses, why: trace.why })
+      expect(rest['#meta']).toMatchObject({ lost: JSON.stringify(losses), why: JSON.stringify(trace.why) })
     }),
     { numRuns: tries(40, 500) },
   )

@@ -148,13 +148,19 @@ function valueLosses(values: readonly Json[]): [boolean, string][] {
   ]
 }
 
+/** The Rust crate `itf` accepts only strings in additional fields of `#meta`, so structured ones become JSON text. */
+const withTextFields = (meta: Meta): Meta =>
+  Object.fromEntries(
+    Object.entries(meta).map(([name, value]) => [name, typeof value === 'object' ? JSON.stringify(value) : value]),
+  )
+
 const stateText = (about: Meta, names: readonly string[], values: readonly Itf[]): string =>
-  JSON.stringify({ '#meta': about, ...Object.fromEntries(names.map((name, i) => [name, values[i]!])) })
+  JSON.stringify({ '#meta': withTextFields(about), ...Object.fromEntries(names.map((name, i) => [name, values[i]!])) })
 
 /** Writes one state per line. Ends with a newline. */
 function textOf(meta: Meta, names: readonly string[], states: readonly string[], loop: number | undefined): string {
   const fields = [
-    `  "#meta": ${JSON.stringify(meta)}`,
+    `  "#meta": ${JSON.stringify(withTextFields(meta))}`,
     `  "vars": ${JSON.stringify(names satisfies ItfTrace['vars'])}`,
     `  "states": [\n${states.map((state) => `    ${state}`).join(',\n')}\n  ]`,
     ...(loop === undefined ? [] : [`  "loop": ${loop}`]),

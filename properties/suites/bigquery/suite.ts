@@ -8,7 +8,7 @@ import {
   configs,
   snapshotPerStatement,
 } from '../../../models/bigquery/index.js'
-import { CANCELLED } from '../../../models/stores/index.js'
+import { CANCELLED } from '../../../models/stores/warehouse.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { sometimes } from '../../kinds/property.js'
 import { isolationLattice } from '../../oracles/lattices/index.js'

@@ -5,7 +5,8 @@
 
 import { type IsolationLevel, isolationLevels } from '../../../checkers/index.js'
 import type { ViewOf } from '../../../kernel/index.js'
-import { commitVisibility, replaysOutOfOrder, standbysAwaited } from '../../../models/commit-visibility/index.js'
+import { standbysAwaited } from '../../../models/commit-visibility/configs.js'
+import { commitVisibility, replaysOutOfOrder } from '../../../models/commit-visibility/index.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { finallyHolds, sometimes } from '../../kinds/property.js'
 import { isolationLattice, type Pinned } from '../../oracles/lattices/index.js'

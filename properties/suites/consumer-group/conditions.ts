@@ -1,6 +1,7 @@
 /** Predicates on consumer group configurations, and the reasons for expected violations. */
 import type { ViewOf } from '../../../kernel/index.js'
-import { commitsFirst, type consumerGroup, isWrittenMeanwhile, orderOf } from '../../../models/consumer-group/index.js'
+import { commitsFirst, isWrittenMeanwhile, orderOf } from '../../../models/consumer-group/configs.js'
+import type { consumerGroup } from '../../../models/consumer-group/index.js'
 
 export type ConsumerGroupConfig = ViewOf<typeof consumerGroup>['config']
 type Reason = string | null | undefined

@@ -4,7 +4,8 @@
  */
 
 import type { ViewOf } from '../../../kernel/index.js'
-import { commitsFirst, type consumerGroup, isWrittenMeanwhile, orderOf } from '../../../models/consumer-group/index.js'
+import { commitsFirst, isWrittenMeanwhile, orderOf } from '../../../models/consumer-group/configs.js'
+import type { consumerGroup } from '../../../models/consumer-group/index.js'
 import { always, finallyHolds, none } from '../../kinds/property.js'
 import type { Remedy } from '../../kinds/remedy.js'
 import type { ConsumerGroupConfig } from './conditions.js'

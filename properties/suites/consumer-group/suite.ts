@@ -1,5 +1,8 @@
 /** The consumer group's suite: guarantees, reachability checks and planted bugs. */
-import { commitsFirst, consumerGroup, isFilling, isWrittenMeanwhile } from '../../../models/consumer-group/index.js'
+
+import { commitsFirst, isWrittenMeanwhile } from '../../../models/consumer-group/configs.js'
+import { consumerGroup } from '../../../models/consumer-group/index.js'
+import { isFilling } from '../../../models/consumer-group/state.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { sometimes } from '../../kinds/property.js'
 import {

@@ -5,15 +5,8 @@
 import { is } from 'immutable'
 import { showValue } from '../../../checkers/history/index.js'
 import type { NodeId, ViewOf } from '../../../kernel/index.js'
-import {
-  type Accepted,
-  add,
-  crdtDelta,
-  deltaVariants,
-  isStateWithin,
-  remove,
-  stateBased,
-} from '../../../models/crdts/index.js'
+import { type Accepted, add, crdtDelta, deltaVariants, remove, stateBased } from '../../../models/crdts/index.js'
+import { isStateWithin } from '../../../models/crdts/marks.js'
 import { permanentCrashes } from '../../../models/index.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { neverDecreases } from '../../kinds/node-steps.js'

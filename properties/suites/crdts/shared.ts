@@ -1,13 +1,8 @@
 /** Properties and configurations that two or more of the CRDT suites have in common. */
 import { linearizable, sequential, specifications } from '../../../checkers/index.js'
-import {
-  type Clients,
-  hasArrived,
-  isStateWithin,
-  type Seen,
-  type StateBasedName,
-  stateBased,
-} from '../../../models/crdts/index.js'
+import { hasArrived } from '../../../models/crdts/accepted.js'
+import { type Clients, type Seen, type StateBasedName, stateBased } from '../../../models/crdts/index.js'
+import { isStateWithin } from '../../../models/crdts/marks.js'
 import { always, history } from '../../kinds/property.js'
 import type { Property } from '../../kinds/property-types.js'
 import { type CrdtConfig, hasReadRequests, isCounter, staleForAll, staleInAnyOrder } from './conditions.js'

@@ -1,8 +1,10 @@
 /** The revenue pipeline counts each order once under any failure, and needs every one of its mechanisms to do so. */
 import { deliveryCheckers } from '../../../checkers/index.js'
 import type { ViewOf } from '../../../kernel/index.js'
+import { AMOUNT } from '../../../models/daily-revenue/configs.js'
 import * as model from '../../../models/daily-revenue/index.js'
-import { AMOUNT, dailyRevenue, revenueOf } from '../../../models/daily-revenue/index.js'
+import { dailyRevenue } from '../../../models/daily-revenue/index.js'
+import { revenueOf } from '../../../models/daily-revenue/state.js'
 import { permanentCrashes } from '../../../models/index.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { always, finallyHolds, history, none, sometimes } from '../../kinds/property.js'

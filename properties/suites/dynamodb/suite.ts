@@ -1,8 +1,9 @@
 /** Guarantees of DynamoDB: linearizable consistent reads within a region, and convergence between regions. */
 import type { ViewOf } from '../../../kernel/index.js'
 import * as model from '../../../models/dynamodb/index.js'
-import { type Config, configs, dynamoDb, NO_LEASE } from '../../../models/dynamodb/index.js'
-import { latestValue } from '../../../models/stores/index.js'
+import { type Config, configs, dynamoDb } from '../../../models/dynamodb/index.js'
+import { NO_LEASE } from '../../../models/dynamodb/model.js'
+import { latestValue } from '../../../models/stores/registers.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { finallyHolds, sometimes } from '../../kinds/property.js'
 import { consistencyLattice } from '../../oracles/lattices/index.js'

@@ -1,7 +1,10 @@
 /** Checks which sort keys preserve causal order under clock skew. */
 import type { ViewOf } from '../../../kernel/index.js'
+import { precedes } from '../../../models/event-order/clocks.js'
+import { EVENTS } from '../../../models/event-order/configs.js'
 import * as model from '../../../models/event-order/index.js'
-import { EVENTS, eventOrder, MAX_SKEW, precedes } from '../../../models/event-order/index.js'
+import { eventOrder } from '../../../models/event-order/index.js'
+import { MAX_SKEW } from '../../../models/event-order/model.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { always, sometimes } from '../../kinds/property.js'
 

@@ -1,6 +1,7 @@
 /** Guarantees of HBase: fencing protects writes. It does not protect reads at a server that has outlived its session. */
 import type { ViewOf } from '../../../kernel/index.js'
-import { type Config, configs, FENCED, hbase, NOT_SERVING, rollsAfterSplit } from '../../../models/hbase/index.js'
+import { type Config, configs, hbase, rollsAfterSplit } from '../../../models/hbase/index.js'
+import { FENCED, NOT_SERVING } from '../../../models/hbase/model.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { sometimes } from '../../kinds/property.js'
 import { consistencyLattice } from '../../oracles/lattices/index.js'

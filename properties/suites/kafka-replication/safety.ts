@@ -13,7 +13,7 @@ import type {
   Log,
   LogRecord,
 } from '../../../models/kafka-replication/index.js'
-import { hasRecord, valuesOf } from '../../../models/kafka-replication/index.js'
+import { hasRecord, valuesOf } from '../../../models/kafka-replication/log.js'
 import type { Past } from '../../kinds/past.js'
 import { always, forEachPair, none } from '../../kinds/property.js'
 import { causePhrase } from '../../oracles/phrases.js'

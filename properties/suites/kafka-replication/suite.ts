@@ -2,7 +2,8 @@
 
 import { deliveryCheckers, type SequentialSpecification } from '../../../checkers/index.js'
 import * as specifications from '../../../checkers/linearizability/specifications/index.js'
-import { hasRecord, kafkaReplication } from '../../../models/kafka-replication/index.js'
+import { kafkaReplication } from '../../../models/kafka-replication/index.js'
+import { hasRecord } from '../../../models/kafka-replication/log.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { history, sometimes } from '../../kinds/property.js'
 import { consistencyLattice } from '../../oracles/lattices/index.js'

@@ -1,8 +1,9 @@
 /** Guarantees for a Kafka consumer after an outage. Source: the documentation of the settings named in the reasons. */
 
 import type { ViewOf } from '../../../kernel/index.js'
+import { deletedBy, offsetExpires } from '../../../models/kafka-retention/configs.js'
 import * as model from '../../../models/kafka-retention/index.js'
-import { type Config, deletedBy, kafkaRetention, offsetExpires } from '../../../models/kafka-retention/index.js'
+import { type Config, kafkaRetention } from '../../../models/kafka-retention/index.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import type { Past } from '../../kinds/past.js'
 import { always, finallyHolds, none, sometimes } from '../../kinds/property.js'

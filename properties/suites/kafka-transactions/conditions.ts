@@ -1,11 +1,7 @@
 /** Maps late requests to the Kafka transaction guarantees that they violate, with sources. */
-import {
-  bumpsEpoch,
-  type Config,
-  mayBeLate,
-  type Outcome,
-  type Plan,
-} from '../../../models/kafka-transactions/index.js'
+
+import { bumpsEpoch, mayBeLate } from '../../../models/kafka-transactions/configs.js'
+import type { Config, Outcome, Plan } from '../../../models/kafka-transactions/index.js'
 
 type Reason = string | null | undefined
 

@@ -1,14 +1,12 @@
 /** Guarantees of Kafka's transactions. The anomalies are those of "Jepsen: Bufstream 0.1.0" and KIP-890. */
 import type { NodeId, ViewOf } from '../../../kernel/index.js'
+import { bumpsEpoch, mayBeLate, recordName } from '../../../models/kafka-transactions/configs.js'
 import {
   acceptsPreviousEpoch,
-  bumpsEpoch,
   commitsAfterFailedWrite,
   completesAtFirstMarker,
   kafkaTransactions,
-  mayBeLate,
   type Outcome,
-  recordName,
 } from '../../../models/kafka-transactions/index.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import type { Past } from '../../kinds/past.js'

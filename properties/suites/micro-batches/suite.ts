@@ -1,7 +1,8 @@
 /** The guarantee of a checkpointed streaming query: every record reaches the table exactly once. */
 import { Range } from 'immutable'
 import type { ViewOf } from '../../../kernel/index.js'
-import { microBatches, offsetLogAsProgress, progressOf, replansBatch } from '../../../models/micro-batches/index.js'
+import { microBatches, offsetLogAsProgress, replansBatch } from '../../../models/micro-batches/index.js'
+import { progressOf } from '../../../models/micro-batches/model.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import type { Past } from '../../kinds/past.js'
 import { always, finallyHolds, none, sometimes } from '../../kinds/property.js'

@@ -1,6 +1,7 @@
 /** Faults after which the leaders still converge. */
 import { test } from 'vitest'
-import { arrivalWins, isLater, multiLeader, variant } from '../../../models/multi-leader/index.js'
+import { isLater } from '../../../models/multi-leader/conflicts.js'
+import { arrivalWins, multiLeader, variant } from '../../../models/multi-leader/index.js'
 import { expectCaught } from '../../../test/caught.js'
 import { multiLeaderSuite } from './suite.js'
 

@@ -1,6 +1,7 @@
 /** The guarantee of an incremental load: it copies every committed row, in commit order. */
 import type { ViewOf } from '../../../kernel/index.js'
-import { cursorFromMaxId, polledSource, rowsAfter, waitsForGaps } from '../../../models/polled-source/index.js'
+import { cursorFromMaxId, polledSource, waitsForGaps } from '../../../models/polled-source/index.js'
+import { rowsAfter } from '../../../models/polled-source/model.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import type { Past } from '../../kinds/past.js'
 import { always, finallyHolds, none, sometimes } from '../../kinds/property.js'

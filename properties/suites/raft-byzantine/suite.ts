@@ -1,7 +1,8 @@
 /** One forged message breaks Raft's guarantees at the two correct servers. */
 import { List } from 'immutable'
 import type { ViewOf } from '../../../kernel/index.js'
-import { LIAR, raftByzantine, skipsLogComparison } from '../../../models/raft-byzantine/index.js'
+import { raftByzantine, skipsLogComparison } from '../../../models/raft-byzantine/index.js'
+import { LIAR } from '../../../models/raft-byzantine/model.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { sometimes } from '../../kinds/property.js'
 import {

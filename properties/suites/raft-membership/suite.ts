@@ -1,6 +1,7 @@
 /** Raft's safety while servers are added and removed. Source: Ongaro's thesis (2014), section 4.1, and his correction of 2015. */
 import type { ViewOf } from '../../../kernel/index.js'
-import { changesIn, membersIn, overlappingChanges, raftMembership } from '../../../models/raft-membership/index.js'
+import { changesIn, overlappingChanges, raftMembership } from '../../../models/raft-membership/index.js'
+import { membersIn } from '../../../models/raft-membership/state.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { sometimes } from '../../kinds/property.js'
 import type { Property } from '../../kinds/property-types.js'

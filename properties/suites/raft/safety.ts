@@ -7,7 +7,8 @@
  */
 import type { Set } from 'immutable'
 import type { NodeId } from '../../../kernel/index.js'
-import type { Elections, Entry, IllegalTransition, Ledger, Log } from '../../../models/raft/index.js'
+import type { IllegalTransition } from '../../../models/raft/core/observers.js'
+import type { Elections, Entry, Ledger, Log } from '../../../models/raft/index.js'
 import type { Past } from '../../kinds/past.js'
 import { always, forEachNode, forEachPair, none } from '../../kinds/property.js'
 import type { Property, PropertyOptions } from '../../kinds/property-types.js'

@@ -1,6 +1,7 @@
 /** Reliable broadcast tolerates f liars among 3f + 1 nodes. With 3f, large quorums block and small ones disagree. */
 import type { ViewOf } from '../../../kernel/index.js'
-import { deliversOnEchoes, reliableBroadcast, SENT, trustsOneReady } from '../../../models/reliable-broadcast/index.js'
+import { deliversOnEchoes, reliableBroadcast, trustsOneReady } from '../../../models/reliable-broadcast/index.js'
+import { SENT } from '../../../models/reliable-broadcast/model.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { always, finallyHolds, sometimes } from '../../kinds/property.js'
 

@@ -1,6 +1,7 @@
 /** Guarantees of a store while a key range moves: one owner, no lost writes and no stale reads. */
 import type { ViewOf } from '../../../kernel/index.js'
-import { noCatchUp, owns, resharding, servesDuringImport } from '../../../models/resharding/index.js'
+import { noCatchUp, resharding, servesDuringImport } from '../../../models/resharding/index.js'
+import { owns } from '../../../models/resharding/model.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { always, finallyHolds, none, sometimes } from '../../kinds/property.js'
 

@@ -4,12 +4,9 @@
  */
 
 import type { NodeId, ViewOf } from '../../../kernel/index.js'
-import {
-  OLD_DATA,
-  persistenceOf,
-  replicasNeeded,
-  type sentinelFailover,
-} from '../../../models/sentinel-failover/index.js'
+import { replicasNeeded } from '../../../models/sentinel-failover/configs.js'
+import type { sentinelFailover } from '../../../models/sentinel-failover/index.js'
+import { OLD_DATA, persistenceOf } from '../../../models/sentinel-failover/persistence.js'
 import { always, sometimes } from '../../kinds/property.js'
 import { causePhrase } from '../../oracles/phrases.js'
 

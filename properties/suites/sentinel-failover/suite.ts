@@ -5,8 +5,9 @@
  */
 import type { ConsistencyLevel } from '../../../checkers/index.js'
 import type { NodeId } from '../../../kernel/index.js'
+import { replicasNeeded } from '../../../models/sentinel-failover/configs.js'
 import * as model from '../../../models/sentinel-failover/index.js'
-import { type Redis, replicasNeeded, sentinelFailover, write } from '../../../models/sentinel-failover/index.js'
+import { type Redis, sentinelFailover, write } from '../../../models/sentinel-failover/index.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { always, finallyHolds, none, sometimes } from '../../kinds/property.js'
 import { consistencyLattice } from '../../oracles/lattices/index.js'

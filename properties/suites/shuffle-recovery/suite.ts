@@ -1,7 +1,8 @@
 /** Checks whether shuffle output survives the loss of an executor, and whether recomputation preserves the result. */
 import type { ViewOf } from '../../../kernel/index.js'
 import * as model from '../../../models/shuffle-recovery/index.js'
-import { filesSurvive, inputOf, shuffleRecovery } from '../../../models/shuffle-recovery/index.js'
+import { shuffleRecovery } from '../../../models/shuffle-recovery/index.js'
+import { filesSurvive, inputOf } from '../../../models/shuffle-recovery/model.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import type { Past } from '../../kinds/past.js'
 import { always, finallyHolds, sometimes } from '../../kinds/property.js'

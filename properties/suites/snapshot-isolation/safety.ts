@@ -4,15 +4,9 @@
  */
 import { List } from 'immutable'
 import type { ViewOf } from '../../../kernel/index.js'
-import {
-  bothWrite,
-  isConcurrent,
-  isOverwritten,
-  type Running,
-  type snapshotIsolation,
-  type Transaction,
-  valueAt,
-} from '../../../models/snapshot-isolation/index.js'
+import type { Running, snapshotIsolation, Transaction } from '../../../models/snapshot-isolation/index.js'
+import { valueAt } from '../../../models/snapshot-isolation/model.js'
+import { bothWrite, isConcurrent, isOverwritten } from '../../../models/snapshot-isolation/transactions.js'
 import { always, none } from '../../kinds/property.js'
 import { isWriteStep, keysOf } from './workloads.js'
 

@@ -5,7 +5,8 @@
 
 import { isolationLevels } from '../../../checkers/index.js'
 import * as model from '../../../models/snapshot-isolation/index.js'
-import { type Config, snapshotIsolation, valueAt } from '../../../models/snapshot-isolation/index.js'
+import { type Config, snapshotIsolation } from '../../../models/snapshot-isolation/index.js'
+import { valueAt } from '../../../models/snapshot-isolation/model.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { finallyHolds, sometimes } from '../../kinds/property.js'
 import { isolationLattice } from '../../oracles/lattices/index.js'

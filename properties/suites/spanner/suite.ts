@@ -1,9 +1,10 @@
 /** Guarantees of Spanner: external consistency, as long as TrueTime's error bound is true. */
 import { isolationLevels } from '../../../checkers/index.js'
 import type { ViewOf } from '../../../kernel/index.js'
+import { minimumHorizon } from '../../../models/spanner/configs.js'
 import * as model from '../../../models/spanner/index.js'
-import { type Config, configs, minimumHorizon, spanner } from '../../../models/spanner/index.js'
-import { appendsOf } from '../../../models/stores/index.js'
+import { type Config, configs, spanner } from '../../../models/spanner/index.js'
+import { appendsOf } from '../../../models/stores/transactions.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { sometimes } from '../../kinds/property.js'
 import { isolationLattice } from '../../oracles/lattices/index.js'

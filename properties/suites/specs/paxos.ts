@@ -1,5 +1,6 @@
 /** Properties of Paxos. Source: Lamport, "Paxos Made Simple" (2001), section 2; the TLA+ module Paxos. */
-import { majorities, type PaxosSpecView, paxosConstants, paxosSpec } from '../../../models/specs/index.js'
+import { type PaxosSpecView, paxosSpec } from '../../../models/specs/index.js'
+import { majorities, paxosConstants } from '../../../models/specs/paxos.js'
 import { machineSuite } from '../../kinds/machine-suite.js'
 import { always, sometimes } from '../../kinds/property.js'
 

@@ -3,8 +3,13 @@ import { expect, test } from 'vitest'
 import type { HistoryEvent } from '../../../checkers/history/index.js'
 import { linearizable, register } from '../../../checkers/index.js'
 import type { NodeId } from '../../../kernel/index.js'
-import { operationsOf, type TestedOperation, type TesterState, UNWRITTEN } from '../../../models/specs/index.js'
-import { tester } from '../../../models/specs/register-client.js'
+import {
+  operationsOf,
+  type TestedOperation,
+  type TesterState,
+  tester,
+  UNWRITTEN,
+} from '../../../models/specs/register-client.js'
 import { historyOfThreads, isAtomic } from './tester-history.js'
 
 /**

@@ -144,7 +144,7 @@ const onlyCheckpointedVisible = always<CheckpointsView>(
 const errorsOccur = (['before', 'after'] as const).map((when) =>
   sometimes<CheckpointsView>(
     `a pre-commit reports an error ${when} its flush`,
-    ({ nodes }) => nodes.table[0]!.errors?.includes(`error ${when} the flush`) ?? false,
+    ({ nodes }) => nodes.table[0]!.errors.includes(`error ${when} the flush`),
     { only: (config) => mayFailPrecommit(config) && config.timeouts > 0 },
   ),
 )

@@ -1,7 +1,8 @@
 /** Writing the whole balance: repeating the write doubles nothing, but concurrent top-ups overwrite each other. */
 import type { ViewOf } from '../../../kernel/index.js'
+import { AMOUNT, OPENING_BALANCE } from '../../../models/wallet-balance/configs.js'
 import * as model from '../../../models/wallet-balance/index.js'
-import { AMOUNT, OPENING_BALANCE, walletBalance } from '../../../models/wallet-balance/index.js'
+import { walletBalance } from '../../../models/wallet-balance/index.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import type { Past } from '../../kinds/past.js'
 import { always, finallyHolds, sometimes } from '../../kinds/property.js'

@@ -3,7 +3,8 @@
  */
 import { linearizable, specifications } from '../../../checkers/index.js'
 import type { ViewOf } from '../../../kernel/index.js'
-import { balanceOf, keyIgnored, keyPerTry, wallet } from '../../../models/wallet/index.js'
+import { keyIgnored, keyPerTry, wallet } from '../../../models/wallet/index.js'
+import { balanceOf } from '../../../models/wallet/model.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { always, finallyHolds, history, sometimes } from '../../kinds/property.js'
 import { canReadWritten, onSomeKey, twoClientsMatch } from '../../oracles/workload.js'

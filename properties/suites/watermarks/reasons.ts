@@ -1,5 +1,6 @@
 /** Predicts from the configuration when a watermark drops an event or stalls. */
-import { type Config, eventsOf, windowEnd } from '../../../models/watermarks/index.js'
+import type { Config } from '../../../models/watermarks/index.js'
+import { eventsOf, windowEnd } from '../../../models/watermarks/model.js'
 
 const newestOf = (events: readonly { minute: number }[]): number => Math.max(0, ...events.map(({ minute }) => minute))
 const waitsForAll = ({ watermark, idleness }: Config): boolean => watermark === 'per-partition' && !idleness

@@ -1,12 +1,8 @@
 /** Guarantees of a watermark about late events and the closing of windows. */
 
 import type { ViewOf } from '../../../kernel/index.js'
-import {
-  lateEventReopensWindow,
-  unreadPartitionIgnored,
-  watermarks,
-  windowEnd,
-} from '../../../models/watermarks/index.js'
+import { lateEventReopensWindow, unreadPartitionIgnored, watermarks } from '../../../models/watermarks/index.js'
+import { windowEnd } from '../../../models/watermarks/model.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import type { Past } from '../../kinds/past.js'
 import { always, finallyHolds, none, sometimes } from '../../kinds/property.js'

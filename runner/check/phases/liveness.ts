@@ -206,7 +206,7 @@ async function searchDeclared(state: CheckState, open: readonly AnyProperty[], s
   const { pool, stop } = state.inputs
   const { suite, protocol, config } = target
   const bug = suite.variants.find((variant) => variant.protocol === protocol)
-  for (const exhaustive of [...(bug?.exhaustive ?? []), ...(suite.exhaustive ?? [])]) {
+  for (const exhaustive of [...(bug?.exhaustive ?? []), ...suite.exhaustive]) {
     if (exhaustive.config !== config || exhaustive.name === config || exhaustive.large) continue
     const smaller = { ...target, exhaustive, config: exhaustiveSystem(protocol, exhaustive).config }
     const properties = exhaustiveProperties(suite, exhaustive).filter(

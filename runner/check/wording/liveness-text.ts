@@ -35,7 +35,7 @@ export function furtherLivenessSearch(outcome: TargetOutcome, { faults }: CheckC
     faults: applicableFaults(target, faults),
   })
   const { suite, config } = target
-  const declared = suite.exhaustive?.find(({ name }) => name === config)
+  const declared = suite.exhaustive.find(({ name }) => name === config)
   // `exhaust` skips some properties in this configuration unless `--property` names them.
   const leftOut = suite.properties.find(
     (each) =>

@@ -33,7 +33,7 @@ export function proofStep(outcome: TargetOutcome, context: CheckContext): NextSt
   }
   if (scopes?.next !== undefined)
     return { purpose: 'a larger proof', command: scopeCommand(scopes.next, outcome, context.faults) }
-  const declared = (target.suite.exhaustive ?? []).find(
+  const declared = target.suite.exhaustive.find(
     ({ name, config }) => name.startsWith('proof-') && config === target.config,
   )
   if (declared !== undefined)

@@ -17,7 +17,7 @@ test('the time limit stops a hanging handler, with the verdict unknown', async (
   const ended = await endless('handler --time-limit 8s')
   expect(ended.code).toBe(2)
   const { properties, ...target } = targetOf(ended)
-  expect(target).toMatchObject({ verdict: 'unknown', asExpected: null, complete: false, runs: 0 })
+  expect(target).toMatchObject({ verdict: 'unknown', asExpected: null, proved: false, runs: 0 })
   expect(properties).toMatchObject([{ reason: 'time limit of 8 s reached' }])
 })
 
@@ -105,7 +105,7 @@ test.each([1, 2])(
     }
     const ended = await faultline(args, { cwd: folder(), meanwhile })
     const { runs, properties } = targetOf(ended)
-    expect([ended.code, targetOf(ended)]).toMatchObject([1, { complete: false }])
+    expect([ended.code, targetOf(ended)]).toMatchObject([1, { proved: false }])
     expect(runs).toBeGreaterThan(0)
     expect(runs).toBeLessThan(500)
     expect(properties).toMatchObject([
