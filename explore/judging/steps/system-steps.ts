@@ -69,7 +69,8 @@ export class SystemSteps {
   }
 
   /** Leaves out the step that chooses a machine's initial state. */
-  pathOf({ states, choices }: Run): StepPath {
+  pathOf(run: Run): StepPath {
+    const { states, choices } = run
     const start = this.#hasStarted(states[0]!) ? 0 : 1
     return {
       states: states.slice(start).map((state) => this.#stateOf(state)),
@@ -78,7 +79,8 @@ export class SystemSteps {
   }
 
   /** The length is that of the run's prefix. */
-  firstViolation({ states, choices }: Run): ReturnType<typeof firstViolation> {
+  firstViolation(run: Run): ReturnType<typeof firstViolation> {
+    const { states, choices } = run
     for (let i = 0; i < states.length; i++) {
       const answer =
         i === 0 ? this.initialAnswer(states[0]!) : this.answer(states[i - 1]!, states[i]!, choices[i - 1]!.event)

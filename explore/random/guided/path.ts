@@ -44,7 +44,7 @@ export function replayPath(system: System, path: readonly PathStep[]): Run {
 }
 
 /** The inverse of `replayPath`. */
-export const pathOf = ({ system, states, choices }: Run): PathStep[] =>
+export const pathOf: (run: Run) => PathStep[] = ({ system, states, choices }) =>
   choices.map(({ event, alternative }, i) => {
     const [steps, faults]: [number[], number[]] = [[], []]
     system.enabled(states[i]!, steps, faults)

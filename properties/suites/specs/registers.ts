@@ -4,13 +4,12 @@ import type { ViewOf } from '../../../kernel/index.js'
 import {
   abdRegister,
   lossyPingPong,
-  operationsOf,
   paxosRegister,
   pingPong,
   singleCopyRegister,
   type TesterState,
-  UNWRITTEN,
 } from '../../../models/specs/index.js'
+import { operationsOf, UNWRITTEN } from '../../../models/specs/register-client.js'
 import { always, sometimes } from '../../kinds/property.js'
 import type { Property } from '../../kinds/property-types.js'
 import { suite } from '../../kinds/suite.js'

@@ -1,4 +1,4 @@
-/** Specifications that rely on how earlier releases named operations and unwrapped their values. */
+/** Specifications that rely on how the readers name operations and unwrap their values. */
 import { expect, test } from 'vitest'
 import type { Value } from '../../checkers/history/index.js'
 import { casRegister, type OperationSpecification, reject } from '../../checkers/index.js'
