@@ -16,7 +16,9 @@ test.each([
   const root = unpack(folder(), files)
   expect(await quickly(['replay', path], { cwd: root })).toMatchObject({ code: 1 })
 
-  const { code, stdout } = await quickly(`check ${model} --expected --quick --bail --json`, { cwd: join(root, project) })
+  const { code, stdout } = await quickly(`check ${model} --expected --quick --bail --json`, {
+    cwd: join(root, project),
+  })
   const saved = (JSON.parse(stdout) as CheckOutput).targets.flatMap((target) => target.saved ?? [])
   expect(saved.map(({ status }) => status)).toEqual(['fails'])
   expect(code).toBe(1)

@@ -33,7 +33,9 @@ async function findDifferences(withLong: boolean): Promise<string[]> {
   const { facts, replies } = await observe({ ...manual, projects }, { home: REPOSITORY, scratch: folder(), withLong })
   return Object.entries({ ...manual.facts, ...changed })
     .filter(([key, expected]) => (withLong || !longKeys.has(key)) && (facts[key] ?? null) !== expected)
-    .map(([key, expected]) => `${key}: expected ${expected}, got ${facts[key] ?? null} ${replies.get(key)?.stderr ?? ''}`)
+    .map(
+      ([key, expected]) => `${key}: expected ${expected}, got ${facts[key] ?? null} ${replies.get(key)?.stderr ?? ''}`,
+    )
 }
 
 test('the exports, names, flags and JSON fields remain, and the programs compile and keep their exit codes', {

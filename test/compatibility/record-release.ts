@@ -39,7 +39,8 @@ rmSync(temporary, { recursive: true })
 const listed = new Set(
   Object.values(readFolder(join(home, 'docs/reference/api'))).flatMap((page) => page.match(/\w+(?=\??: )/g) ?? []),
 )
-const isListed = (path: string): boolean => path.split('.').every((name, i) => i === 0 || listed.has(name.replaceAll('[]', '')))
+const isListed = (path: string): boolean =>
+  path.split('.').every((name, i) => i === 0 || listed.has(name.replaceAll('[]', '')))
 
 const facts = Object.fromEntries(Object.entries(observed).filter(([key]) => !/^(command|field) /.test(key)))
 
