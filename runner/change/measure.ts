@@ -5,7 +5,7 @@ import type { PropertyVerdict } from '../../explore/index.js'
 import { BaseModel, isViolatedByBase } from '../../explore/verdicts/inherited/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { catchModelError, ModelError, modelKind, protocolName, System } from '../../kernel/index.js'
-import { baseOfProperty } from '../../properties/kinds/origin/index.js'
+import { isRepaired, sourceOfProperty } from '../../properties/kinds/origin/index.js'
 import { changedBaseOf } from '../loading/changed-base.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
 import type { Target } from '../loading/targets.js'
@@ -44,7 +44,7 @@ export async function measureChange(
 ): Promise<{ readonly change?: ChangeOutput }> {
   if (target.caughtBy !== null || stop.reason() !== undefined || changedBaseOf(target.suite) === undefined) return {}
   const properties = proved.flatMap((each) =>
-    each.inherited?.status === 'not-violated' && !isReachability(each) ? each.name : [],
+    (each.inherited?.status === 'not-violated' || isRepaired(target.suite, each.name)) && !isReachability(each) ? each.name : [],
   )
   reportPhase({ name: 'comparison with the base' })
   const job = pool.run({ type: 'change', target: { ...wireTarget(target, faults), properties } })
@@ -62,7 +62,7 @@ export async function answerChange(target: WireTarget, shouldStop: () => boolean
   const limits = { states: BASE_STATES, shouldStop }
   // The base must violate both versions of the property, since a weakened one is no gain.
   const gained = properties.filter((own) =>
-    [baseOfProperty(suite, own)!.property, own].every(
+    [sourceOfProperty(suite, own)?.property ?? own, own].every(
       (property) => catchModelError(() => isViolatedByBase(base, system, property, limits)) === true,
     ),
   )

@@ -3,6 +3,7 @@
 import { listText } from '../../kernel/base/index.js'
 import { isLiveness } from '../../properties/index.js'
 import { count } from '../../traces/render/index.js'
+import { absentViolationsText } from './absent-violations.js'
 import { effectNotes } from './change-effects.js'
 import { waiverAdvice } from './lemmas.js'
 import { laterTimesText, proofLimitsText } from './proof-limits.js'
@@ -46,6 +47,7 @@ export function summaryHeadline(summary: RunSummary): Headline {
       ...notes,
       ...unjudged,
       ...undeclaredUnknownTexts(summary),
+      ...summary.absentViolations.map(absentViolationsText),
       ...harmlessBugTexts(summary),
       ...uncheckedCatcherTexts(summary),
       ...beyond,

@@ -15,6 +15,7 @@ import type { CheckFileOutput } from '../loading/project-result.js'
 import { applicableScripts, configName } from '../loading/targets.js'
 import { EXIT } from '../platform/errors.js'
 import { relativeTo } from '../platform/file-names.js'
+import { type AbsentViolations, findAbsentViolations } from './absent-violations.js'
 import { type EffectSummary, summariseEffects } from './change-effects.js'
 import { errorExitCode } from './error-exit-code.js'
 import type { OnlyLemmas } from './lemma-result.js'
@@ -78,6 +79,7 @@ export interface RunSummary {
   readonly waivedLemmas: number
   /** The titles of the checked properties that their suites list in `acceptedAnomalies`. */
   readonly givenUp: readonly string[]
+  readonly absentViolations: readonly AbsentViolations[]
   /** The inherited planted bugs that an edited copy no longer shows. */
   readonly harmlessBugs: readonly string[]
   /** For each variant or edited copy that has not failed. */
@@ -121,6 +123,7 @@ export function summarise(
     onlyLemmas: failsByLemmas ? concludeLemmas(counted, basis) : undefined,
     contractEvidence: contractEvidence(results),
     givenUp: [...new Set(results.flatMap(givenUpIn))],
+    absentViolations: findAbsentViolations(results),
     waivedLemmas: suites.flatMap(({ waived = {} }) => Object.keys(waived)).length,
     harmlessBugs: results.filter(isHarmlessBug).map(({ target }) => target.reference.variant!),
     effects: summariseEffects(results),
