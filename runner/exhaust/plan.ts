@@ -38,6 +38,8 @@ export interface SearchRequest {
   readonly limits: SearchLimits
   /** See `ModelCheckerOptions`. */
   readonly wideWorkMax?: number
+  /** Report the search of the requested scope even if it was cut short, and never a smaller one (`shared-bound.ts`). */
+  readonly keepsScope?: true
   /** Continue after the first violation until every property is decided. */
   readonly untilDecided: boolean
   readonly order: SearchOrder | 'symbolic' | 'auto'
@@ -218,7 +220,7 @@ export function boundedSearchPlan(target: Target, faults: FaultBudgets, states: 
   })
   // A limit on states alone would let each of them cost a million outcomes.
   const wideWorkMax = Math.max(WIDE_WORK_MIN, WIDE_WORK_PER_STATE * states)
-  return { ...plan, request: { ...plan.request, wideWorkMax } }
+  return { ...plan, request: { ...plan.request, wideWorkMax, keepsScope: true } }
 }
 
 function checkpointRequest({ checkpoint, resume = false }: ExhaustFlags): CheckpointRequest | undefined {

@@ -7,10 +7,11 @@
  * Every run within the shared bound is also a run of the free search, so a violation that either finds is real.
  */
 import { hasEndlessTimer } from '../../explore/analyses/bounded/index.js'
-import type { SearchReport } from '../../explore/exhaustive/index.js'
+import { exhaustVerdictOf, type SearchReport } from '../../explore/exhaustive/index.js'
 import { PROOF_STATES } from '../../explore/index.js'
 import { System } from '../../kernel/index.js'
 import { addedTimersOf } from '../../kernel/internal.js'
+import type { AnyProperty } from '../../properties/index.js'
 import type { Trace } from '../../traces/index.js'
 import { loadWireTarget, type WireTarget } from '../loading/wire-target.js'
 import type { Answers } from '../workers/messages.js'
@@ -26,27 +27,37 @@ type Search = (target: WireTarget, request: SearchRequest) => Promise<Answer>
 const RESERVE_STATES = 1_000_000
 
 export async function searchWithFallback(target: WireTarget, request: SearchRequest, search: Search): Promise<Answer> {
-  const { protocol, options } = await loadWireTarget(target)
+  const { protocol, properties, options } = await loadWireTarget(target)
   if (addedTimersOf(protocol.definition).length === 0) return search(target, request)
   const system = new System(protocol, options)
   if (system.freeTimers === undefined || system.cluster.budgets.timeout === Infinity) return search(target, request)
   const shared = { ...target, faults: { ...target.faults, freeTimers: 0 } }
+  // A check goes on with random runs where a search was cut short, so it takes only findings from the smaller scope.
+  if (request.keepsScope) {
+    const free = await search(target, request)
+    if (!hasHitLimit(free.report)) return free
+    return withFindingsOf(free, asPartOfFreeSearch(await search(shared, request)), properties)
+  }
   // The free search is not expected to finish, so it only gets a short time in which to find a violation. It borrows
   // `PROOF_STATES` for its size, which is about a second of search; nothing is proved here.
   if (hasEndlessTimer(system)) {
     const free = await search(target, limitedTo(PROOF_STATES, request))
-    return isCutShort(free.report) && free.report.end !== 'stop' ? combined(await search(shared, request), free) : free
+    return hasHitLimit(free.report) ? combined(await search(shared, request), free, properties) : free
   }
   // A search with a checkpoint needs no reserve: if it is cut short, the user will resume it.
   if (request.checkpoint !== undefined) return search(target, request)
   const reserve = await search(shared, limitedTo(RESERVE_STATES, request))
   const free = await search(target, request)
   if (!isCutShort(free.report)) return free
-  if (['complete', 'violation'].includes(reserve.report.end)) return combined(reserve, free)
+  if (['complete', 'violation'].includes(reserve.report.end)) return combined(reserve, free, properties)
   // A reserve that reached its own limit proves nothing, but it may have gone past a violation, such as that of a lemma.
-  const counterexamples = new Map([...reserve.counterexamples].map(([name, trace]) => [name, inFreeSearch(trace)]))
-  return withFindingsOf(free, { ...reserve, counterexamples })
+  return withFindingsOf(free, asPartOfFreeSearch(reserve), properties)
 }
+
+const asPartOfFreeSearch = (shared: Answer): Answer => ({
+  ...shared,
+  counterexamples: new Map([...shared.counterexamples].map(([name, trace]) => [name, inFreeSearch(trace)])),
+})
 
 /** The shortest run within the shared bound need not be the shortest once the added timers are free. */
 const inFreeSearch = (trace: Trace): Trace =>
@@ -67,17 +78,27 @@ const limitedTo = (states: number, { limits, order, ...request }: SearchRequest)
 const isCutShort = ({ end, error }: SearchReport): boolean =>
   error === undefined && !['complete', 'violation', 'reached'].includes(end)
 
+const hasHitLimit = (report: SearchReport): boolean => isCutShort(report) && report.end !== 'stop'
+
 /** Returns the result of the search with the shared bound, and records how far the free search got. */
-function combined(shared: Answer, free: Answer): Answer {
-  const answer = withFindingsOf(shared, free)
+function combined(shared: Answer, free: Answer, properties: readonly AnyProperty[]): Answer {
+  const answer = withFindingsOf(shared, free, properties)
   return { ...answer, report: { ...answer.report, freeTimerStates: free.report.distinct } }
 }
 
-/** Returns the result of `main`, plus the runs and stalls that only `other` found. */
-function withFindingsOf(main: Answer, other: Answer): Answer {
+/**
+ * Returns the result of `main`, plus the runs and stalls that only `other` found. A property that only `other` has put to the
+ * test is not vacuous.
+ */
+function withFindingsOf(main: Answer, other: Answer, properties: readonly AnyProperty[]): Answer {
+  const passes = (name: string, { report }: Answer): boolean =>
+    properties.some((each) => each.name === name && exhaustVerdictOf(each, report, null, undefined).verdict === 'valid')
   const findings = main.report.findings.map((own, i) => {
     const found = [own, other.report.findings[i]!]
-    return found.find(({ length }) => length !== undefined) ?? found.find(({ isStalled }) => isStalled) ?? own
+    const withRun = found.find(({ length }) => length !== undefined) ?? found.find(({ isStalled }) => isStalled)
+    if (withRun !== undefined || passes(own.property, main) || !passes(own.property, other)) return withRun ?? own
+    const { vacuous: _, ...tested } = own
+    return { ...tested, nonVacuousStates: found[1]!.nonVacuousStates }
   })
   const isFromOther = (name: string): boolean =>
     findings.some((each, i) => each.property === name && each !== main.report.findings[i])
