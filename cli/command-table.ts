@@ -53,7 +53,7 @@ const MODEL_COMMANDS = [
       'two-phase-commit/impatient-participant --html bug.html': 'a planted bug, with its counterexample as a page',
     },
     notes: [
-      `${TARGETS} Write ./name for a folder that has the name of a protocol. Without a target, the whole built-in catalogue is checked, as with --expected.`,
+      `${TARGETS} Write ./name for a folder that has the name of a protocol. The default target is the current folder. If that has no check files, or is Faultline's own source, the whole built-in catalogue is checked, as with --expected.`,
       `${EXIT_BY_VERDICT} The planted bugs of a file do not count.`,
     ],
     run: async (words, flags) => (await import('./commands/start.js')).startCheck(words, flags),

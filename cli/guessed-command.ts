@@ -8,7 +8,7 @@ const SYNONYMS = ['test', 'run', 'verify']
 export function refuseGuessedCheck([first = '', ...rest]: readonly string[]): void {
   const meant = SYNONYMS.includes(first) ? rest : mayBeTarget(first, undefined) ? [first, ...rest] : undefined
   if (meant === undefined) return
-  // Without a target, the command would check the whole catalogue.
+  // Without a target, the command might check the whole catalogue.
   const command =
     meant.length === 0 ? `${faultlineCommand('check')} <target>` : faultlineCommand('check', ...maskArguments(meant))
   throw new UsageError(`unknown command '${first}': did you mean ${command}?`)

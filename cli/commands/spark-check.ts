@@ -8,6 +8,7 @@ import { verifyShard } from '../../runner/sharding/shards/index.js'
 import { type DriverRecord, jobOptionsOf, type SPARK_CHECK_OPTIONS } from '../../runner/sharding/spark/index.js'
 import { reportMerged } from './merge.js'
 import { withReportFiles } from './report-files.js'
+import { targetsOrDefault } from './start.js'
 import { portablePath, submitToSpark } from './spark.js'
 
 type SparkCheckFlags = FlagsOf<typeof SPARK_CHECK_OPTIONS> & OutputFlags
@@ -22,7 +23,7 @@ export const sparkCheckCommand = (named: readonly string[], flags: SparkCheckFla
 
 async function checkOnSpark(named: readonly string[], given: SparkCheckFlags): Promise<number> {
   const { master: _, conf: __, include: ___, executorNode: ____, shards, modelFile, ...rest } = given
-  const { words } = await expandTargets(named, modelFile)
+  const { words } = await expandTargets(await targetsOrDefault(named, given), modelFile)
   // Saved failures stay on this machine, so executors could not replay them.
   const flags = { ...rest, workers: defaultWorkers(), database: false }
   // Report a mistake before Spark starts.

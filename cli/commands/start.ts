@@ -2,6 +2,7 @@
 import type { CheckFlags } from '../../runner/check/index.js'
 import type { ExhaustFlags } from '../../runner/exhaust/index.js'
 import {
+  defaultTargets,
   expandTargets,
   isShippedName,
   mayBeTarget,
@@ -11,6 +12,7 @@ import {
 } from '../../runner/loading/index.js'
 import { createModelPool } from '../../runner/model-worker/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
+import { faultlineCommand } from '../../runner/platform/index.js'
 import type { WorkerPool } from '../../runner/workers/index.js'
 import type { AuditFlags } from '../../systems/audit/command/index.js'
 import { warnAboutOtherInstallation } from '../other-installation.js'
@@ -33,14 +35,26 @@ export function withPool(
   return pool.use(run)
 }
 
+/** Returns the targets that the user named, or else those of the working directory, and says so. */
+export async function targetsOrDefault(
+  named: readonly string[],
+  { modelFile, quiet, json }: Pick<CheckFlags, 'modelFile'> & OutputFlags,
+): Promise<readonly string[]> {
+  if (named.length > 0 || modelFile !== undefined) return named
+  const targets = await defaultTargets()
+  if (targets.length > 0 && !quiet && !json)
+    printError(`note: without a target, check runs the check files in this folder and below, as with: ${faultlineCommand('check', ...targets)}`)
+  return targets
+}
+
 export async function startCheck(named: string[], { shard, ...given }: CheckFlags & OutputFlags): Promise<number> {
   if (given.watch) {
     const { isWatched, watch } = await import('./watch.js')
-    if (!isWatched()) return watch(named, given)
+    if (!isWatched()) return watch(await targetsOrDefault(named, { ...given, quiet: true }), given)
   }
   const { withReportFiles } = await import('./report-files.js')
   return withReportFiles(given, async () => {
-    const { words: expanded, project } = await expandTargets(named, given.modelFile)
+    const { words: expanded, project } = await expandTargets(await targetsOrDefault(named, given), given.modelFile)
     const { words, selection } = await withSystemResolved(expanded, given)
     const flags = { ...given, ...selection, project }
     return withPool(flags.workers, words, flags, async (pool) =>

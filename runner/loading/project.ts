@@ -39,6 +39,25 @@ export async function expandTargets(words: readonly string[], modelFile?: string
   return { words: [...new Set(expanded)], project: { files, copies } }
 }
 
+/**
+ * The targets of a `check` that names none: the working directory if it has check files, and otherwise none, which stands for
+ * the catalogue. The check files in Faultline's own source are examples and test inputs, so it gets the catalogue too.
+ */
+export async function defaultTargets(): Promise<string[]> {
+  if (!existsSync('package.json')) return (await hasCheckFiles('.')) ? ['.'] : []
+  if (ownPackageName() === 'faultline') return []
+  return (await import('./check-files.js')).checkFilesIn('.').length > 0 ? ['.'] : []
+}
+
+/** A manifest that cannot be read is not Faultline's. */
+function ownPackageName(): unknown {
+  try {
+    return JSON.parse(readFileSync('package.json', 'utf8')).name
+  } catch {
+    return undefined
+  }
+}
+
 /** Returns the only word. Throws `UsageError` if a folder or a pattern stood for several files. */
 export function onlyTarget(words: readonly string[], where: string): string {
   if (words.length === 1) return words[0]!
@@ -70,7 +89,7 @@ function expectCheckFiles(files: string[], where: string, folder?: string): stri
 /** Deep enough for `packages/x/src/checks/`, and quick in a home folder. */
 const HINT_DEPTH = 5
 
-/** For hints only: the search is shallow, and an unreadable folder counts as empty. */
+/** For folders that may be no project: the search is shallow, and an unreadable folder counts as empty. */
 async function hasCheckFiles(folder: string): Promise<boolean> {
   const { checkFilesIn } = await import('./check-files.js')
   try {
@@ -80,14 +99,10 @@ async function hasCheckFiles(folder: string): Promise<boolean> {
   }
 }
 
-/** For hints only: the targets that name the suites of the working directory, if it seems to have any. */
-export const likelyOwnTargets = async (): Promise<string[]> =>
-  (await hasCheckFiles('.')) ? ['.'] : likelySuiteFiles('.')
-
 const NON_TEST_SOURCE = /(?<!\.(test|spec|d))\.[cm]?[jt]s$/
 
 /** Guesses which files directly in `folder` export suites, without loading them. An unreadable folder has none. */
-function likelySuiteFiles(folder: string): string[] {
+export function likelySuiteFiles(folder: string): string[] {
   try {
     return readdirSync(folder, { withFileTypes: true })
       .filter((entry) => entry.isFile() && NON_TEST_SOURCE.test(entry.name))
