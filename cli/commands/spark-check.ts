@@ -8,8 +8,8 @@ import { verifyShard } from '../../runner/sharding/shards/index.js'
 import { type DriverRecord, jobOptionsOf, type SPARK_CHECK_OPTIONS } from '../../runner/sharding/spark/index.js'
 import { reportMerged } from './merge.js'
 import { withReportFiles } from './report-files.js'
-import { targetsOrDefault } from './start.js'
 import { portablePath, submitToSpark } from './spark.js'
+import { targetsOrDefault } from './start.js'
 
 type SparkCheckFlags = FlagsOf<typeof SPARK_CHECK_OPTIONS> & OutputFlags
 

@@ -43,7 +43,9 @@ export async function targetsOrDefault(
   if (named.length > 0 || modelFile !== undefined) return named
   const targets = await defaultTargets()
   if (targets.length > 0 && !quiet && !json)
-    printError(`note: without a target, check runs the check files in this folder and below, as with: ${faultlineCommand('check', ...targets)}`)
+    printError(
+      `note: without a target, check runs the check files in this folder and below, as with: ${faultlineCommand('check', ...targets)}`,
+    )
   return targets
 }
 

@@ -11,18 +11,15 @@ import {
 } from '../../explore/exhaustive/index.js'
 import { isLiveness, isReachability, isScript } from '../../kernel/base/property-kinds/index.js'
 import { modelKind } from '../../kernel/index.js'
-import { addedTimersOf } from '../../kernel/internal.js'
 import {
   assumptionPhrases,
   budgetsText,
-  commandForTarget,
   constraintQualifier,
   coveredBudgets,
   errorBudgetOf,
   findUnchecked,
   livenessGaps,
   livenessPassText,
-  type NextStep,
 } from '../../runner/check/wording/index.js'
 import { hasRunLater, laterStatesText } from '../../runner/deadlines/index.js'
 import {
@@ -37,12 +34,14 @@ import {
   sizeText,
   symbolicSearchHint,
 } from '../../runner/exhaust/index.js'
-import { hasOnlyScripts, type Target } from '../../runner/loading/index.js'
+import { hasOnlyScripts } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import type { Trace } from '../../traces/index.js'
 import { count, withCommas } from '../../traces/render/index.js'
+import { freeTimerGaps, unboundedTimerGaps } from './added-timers-text.js'
 import { changeLines } from './change-text.js'
+import { secondSearchText, stepsToChange } from './changed-scope-text.js'
 import { expectedText, thrownText } from './check-text.js'
 import { CounterexamplePrinter, runsToDraw } from './counterexample-text.js'
 import { boundsFirst, type LabelledLine, neverText, wrappedLine } from './coverage-text.js'
@@ -62,12 +61,30 @@ import { fitToWidth } from './wrap.js'
 
 type Property = ExhaustOutcome['properties'][number]
 
-/** Returns a counterexample, the verdict of every property, the extent of the search, and the warnings. */
+/** Returns the report of the search, after that of the default scope if the change of a model took no effect there. */
 export function exhaustText(
   outcome: ExhaustOutcome,
   context: ExhaustContext,
   style: Style,
   flags: OutputFlags,
+): string {
+  const { firstSearch: first } = context
+  const report = searchText(outcome, context, style, flags)
+  if (first === undefined) return report
+  return [
+    searchText(first.outcome, first.context, style, flags, false),
+    secondSearchText(first.outcome, outcome, style),
+    report,
+  ].join('\n')
+}
+
+/** Returns a counterexample, the verdict of every property, the extent of the search, and the warnings. */
+function searchText(
+  outcome: ExhaustOutcome,
+  context: ExhaustContext,
+  style: Style,
+  flags: OutputFlags,
+  isLast = true,
 ): string {
   const { target, properties } = outcome
   const head = targetHeading(target, style)
@@ -85,7 +102,7 @@ export function exhaustText(
     ...(flags.quiet ? [] : space.flatMap((line) => wrappedLine(line, style))),
   ]
   const scope = extentLines(
-    searchExtent(outcome, context, style, shown.length === 0 && !flags.quiet && target.caughtBy === null),
+    searchExtent(outcome, context, style, isLast && shown.length === 0 && !flags.quiet && target.caughtBy === null),
     style,
   )
   return [
@@ -100,12 +117,8 @@ export function exhaustText(
 }
 
 /** Without `advises`, as below a counterexample, where the next step is to fix it, only the limits of the verdicts are stated. */
-function searchExtent(
-  outcome: ExhaustOutcome,
-  { faults, failingFaults, unreached, isResumable, argv, effectiveScope }: ExhaustContext,
-  style: Style,
-  advises: boolean,
-): Extent {
+function searchExtent(outcome: ExhaustOutcome, context: ExhaustContext, style: Style, advises: boolean): Extent {
+  const { faults, failingFaults, unreached, isResumable, argv } = context
   const { report, target, properties } = outcome
   const time = report === undefined ? '' : `, in ${outcome.seconds.toFixed(1)} s`
   const resume = isResumable && argv ? [resumeStep(argv, outcome.isOverMemoryLimit === true)] : undefined
@@ -126,7 +139,7 @@ function searchExtent(
   ]
   const handlersNever = report.never.handlersNever.filter((name) => !hasRunLater(outcome.laterSearches, name))
   const neverRan = advises ? neverRanLine(target, isVerbose() ? [] : handlersNever, unreached, style) : []
-  const steps = [...proofOfChange(target, effectiveScope), ...stepsThatCheck(settings)]
+  const steps = [...stepsToChange(outcome, context), ...stepsThatCheck(settings)]
   return {
     scope: scopeLines([{ target, budgets: coveredBudgets(report.budgets, outcome) }]),
     assumes: [assumptionPhrases([searchAssumptions(outcome)]).join('; ')],
@@ -134,23 +147,6 @@ function searchExtent(
     notChecked: [gaps.join('; '), ...neverRan],
     next: resume ?? (advises ? withAnomaliesStep(target, settings, steps) : steps),
   }
-}
-
-const freeTimerGaps = ({ freeTimerStates: states }: NonNullable<ExhaustOutcome['report']>): string[] =>
-  states === undefined
-    ? []
-    : [
-        `added timers beyond the bound on timeouts, except in the first ${count(states, 'state')} of a search that did not finish`,
-      ]
-
-const proofOfChange = (target: Target, config: string | undefined): NextStep[] =>
-  config === undefined ? [] : [{ purpose: 'test the change', command: commandForTarget('exhaust', target, { config }) }]
-
-/** A base without a bound on timeouts has none to fall back to, so a timer that resends keeps the search from ending. */
-function unboundedTimerGaps({ protocol }: Target, { end, budgets }: NonNullable<ExhaustOutcome['report']>): string[] {
-  const added = addedTimersOf(protocol.definition).join(', ')
-  if (added === '' || budgets.timeout < Infinity || (end !== 'states' && end !== 'stop')) return []
-  return [`no bound limits the added timers (${added}), so try --bounds '{"timeout":1}'`]
 }
 
 /** Describes the verdict of a property. */

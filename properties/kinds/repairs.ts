@@ -52,7 +52,9 @@ function resolveRepairs(suite: Suite, given: unknown, isRepairable: MayViolate):
     if (property === undefined) throw refuse(`name properties, got '${key}'; ${suggestName(key, names)}`)
     if (isAccepted(suite, property.name) || isWaived(suite, property.name)) {
       const option = isAccepted(suite, property.name) ? 'acceptedAnomalies' : 'waived'
-      throw refuse(`name properties that must hold, got '${key}', which is also in ${option}. Remove it from one of them`)
+      throw refuse(
+        `name properties that must hold, got '${key}', which is also in ${option}. Remove it from one of them`,
+      )
     }
     if (isRepairable(property)) return property.name
     const others = suite.properties.filter((each) => !isAccepted(suite, each.name) && isRepairable(each))

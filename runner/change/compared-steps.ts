@@ -1,12 +1,16 @@
 /** The part of a job's answer that says whether its steps differed from those of the base. */
 import { type ComparedSteps, DifferenceFinder } from '../../explore/analyses/differences/index.js'
 import { stepListeners } from '../../explore/judging/coverage/index.js'
-import { previousModelOf } from '../loading/changed-base.js'
+import { changedBaseOf, previousModelOf } from '../loading/changed-base.js'
 import { loadWireTarget, type WireTarget } from '../loading/wire-target.js'
 import type { JobAnswer } from '../workers/executor.js'
 import type { Job } from '../workers/messages.js'
 
-export type JudgingJob = Job & { readonly target: WireTarget }
+/** For a variant of a variant: the model that it was made from, or the protocol below all of them. */
+export type ComparedBase = 'previous' | 'root'
+
+/** By default, its steps are compared with those of the previous model. */
+export type JudgingJob = Job & { readonly target: WireTarget; readonly comparedBase?: ComparedBase }
 
 export interface WithComparedSteps {
   readonly comparedSteps?: ComparedSteps
@@ -33,12 +37,13 @@ let lastWatch: Promise<unknown> = Promise.resolve()
 
 /** Adds `comparedSteps` to the answer, if the job's model has a base. */
 export async function withComparedSteps(
-  { type, target }: JudgingJob,
+  { type, target, comparedBase }: JudgingJob,
   shouldStop: () => boolean,
   run: () => Promise<JobAnswer>,
 ): Promise<JobAnswer> {
   const { suite, protocol } = await loadWireTarget(target)
-  const base = protocol === suite.protocol ? previousModelOf(suite) : undefined
+  const findBase = comparedBase === 'root' ? changedBaseOf : previousModelOf
+  const base = protocol === suite.protocol ? findBase(suite) : undefined
   if (base === undefined) return run()
   const watch = new DifferenceFinder(protocol, base, { shouldStop, comparesAll: type === 'scopes' })
   const running = lastWatch.then(() => {

@@ -44,7 +44,9 @@ export async function measureChange(
 ): Promise<{ readonly change?: ChangeOutput }> {
   if (target.caughtBy !== null || stop.reason() !== undefined || changedBaseOf(target.suite) === undefined) return {}
   const properties = proved.flatMap((each) =>
-    (each.inherited?.status === 'not-violated' || isRepaired(target.suite, each.name)) && !isReachability(each) ? each.name : [],
+    (each.inherited?.status === 'not-violated' || isRepaired(target.suite, each.name)) && !isReachability(each)
+      ? each.name
+      : [],
   )
   reportPhase({ name: 'comparison with the base' })
   const job = pool.run({ type: 'change', target: { ...wireTarget(target, faults), properties } })

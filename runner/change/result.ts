@@ -11,7 +11,7 @@ export interface ChangeOutput {
   readonly costs: readonly CostDifference[]
 }
 
-/** Whether the change of a variant or an edited copy took effect in one configuration. It never affects a verdict. */
+/** Whether the change of a variant or an edited copy took effect in one configuration. It never affects the verdict of a property. */
 export interface ChangeEffect {
   /** The protocol that was changed. */
   readonly base: string
@@ -23,3 +23,12 @@ export interface ChangeEffect {
   /** Whether a search saw every state, so that more effort would find no other difference. */
   readonly complete: boolean
 }
+
+/**
+ * Where the change of a variant or an edited copy takes effect, although it did not in the scope that `exhaust` chose: in a
+ * configuration or scope, or in a generated world. `interrupted` means that a limit ended the look for such a place.
+ */
+export type UntestedChange =
+  | { readonly type: 'config'; readonly config: string }
+  | { readonly type: 'world' }
+  | { readonly type: 'interrupted' }

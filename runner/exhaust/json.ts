@@ -32,6 +32,8 @@ export interface ExhaustContext {
   readonly failingFaults?: FailingFaults | undefined
   /** A scope in which the change takes effect, if it did not in this one. */
   readonly effectiveScope?: string | undefined
+  /** The search of the default scope, if this one followed it because the change took no effect there. */
+  readonly firstSearch?: { readonly outcome: ExhaustOutcome; readonly context: ExhaustContext }
   /** The lines of the user's model that never ran. */
   readonly unreached?: LineCoverage | undefined
   /** Whether the search was interrupted, and has left a checkpoint. */
@@ -44,9 +46,9 @@ export interface ExhaustContext {
 
 export function exhaustJson(
   outcome: ExhaustOutcome,
-  { files, peakMemoryBytes, onlyLemmas }: ExhaustContext,
+  { files, peakMemoryBytes, onlyLemmas, firstSearch }: ExhaustContext,
 ): ExhaustOutput {
-  const { target, report, limits, interrupted } = outcome
+  const { target, report, limits, interrupted, untestedChange } = outcome
   const suggestion = symbolicSearchHint(outcome)
   const { limits: proofLimits } = searchProofLimits(outcome)
   return {
@@ -58,6 +60,7 @@ export function exhaustJson(
     complete: isComplete(outcome),
     proved:
       isComplete(outcome) &&
+      untestedChange === undefined &&
       areAllProved(outcome, report?.declarations, ({ verdict, probedStates }) => verdict === 'valid' && !probedStates),
     ...(interrupted === undefined ? {} : { reason: interrupted }),
     ...(suggestion === undefined ? {} : { suggestion }),
@@ -110,6 +113,8 @@ export function exhaustJson(
     ...unexercisedJson(outcome),
     ...(outcome.change && { change: outcome.change }),
     ...(outcome.changeEffect && { changeEffect: outcome.changeEffect }),
+    ...(untestedChange && { untestedChange }),
+    ...(firstSearch && { firstSearch: exhaustJson(firstSearch.outcome, firstSearch.context) }),
     ...warningsJson([outcome]),
     ...exhaustiveJson(outcome),
     ...(report === undefined ? {} : spaceJson(outcome, report)),

@@ -7,6 +7,7 @@ import {
   scriptsOutOfScope,
 } from '../../explore/verdicts/unexercised/index.js'
 import { type AnyScript, ASSERTIONS_HOLD, scriptsFor } from '../../properties/internal.js'
+import type { UntestedChange } from '../change/result.js'
 import type { CheckedProperty } from '../check/result.js'
 import type { TargetOutcome } from '../check/target-outcome.js'
 import type { AdvisedOutcome } from '../counterexamples/advice.js'
@@ -24,6 +25,8 @@ export interface ExhaustOutcome
   /** Whether this is the search that the suite declares, without overriding flags. */
   readonly isDeclared: boolean
   readonly properties: readonly ExhaustVerdict[]
+  /** Present if the properties passed, but only the base was tested. The verdict is then `unknown`. */
+  readonly untestedChange?: UntestedChange
 }
 
 /** Throws the error that ended the phases, unless the report of the search has it. */

@@ -70,6 +70,11 @@ export interface SearchPlan {
   readonly leftToCheck?: Target['properties']
 }
 
+/** `word` is the argument that names the target, from which the searches of its other scopes can be planned. */
+export interface NamedSearchPlan extends SearchPlan {
+  readonly word: string
+}
+
 /** Default share of the machine's memory that a search may use. */
 const MEMORY_SHARE = 0.7
 
@@ -86,7 +91,7 @@ const OVERRIDING_FLAGS = ['property', 'depth', 'states', 'faults', 'all', 'reduc
 /** Whether some option rules out symbolic search, so that `--search auto` must be breadth-first. */
 const needsExplicit = (flags: ExhaustFlags): boolean => inapplicableOptions(EXHAUST_MODES, 'symbolic', flags).length > 0
 
-export async function searchPlan(word: string, given: ExhaustFlags): Promise<SearchPlan> {
+export async function searchPlan(word: string, given: ExhaustFlags): Promise<NamedSearchPlan> {
   const flags = given.show === undefined ? given : { ...given, property: given.show }
   if (flags.out !== undefined) expectWritableFolder(flags.out)
   const target = await searchedTarget(word, flags)
@@ -102,7 +107,7 @@ export async function searchPlan(word: string, given: ExhaustFlags): Promise<Sea
   const properties = searched.filter((property) => !added.includes(property))
   const plan = planTargetSearch({ ...target, properties }, flags, shown?.name)
   const past = target.caughtBy === null && !flags.bail && { searchesPast: await toleratedViolations(plan.target) }
-  return { ...plan, request: { ...plan.request, ...past }, notInCheckpoint: added, leftToCheck }
+  return { ...plan, word, request: { ...plan.request, ...past }, notInCheckpoint: added, leftToCheck }
 }
 
 /**

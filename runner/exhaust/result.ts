@@ -8,7 +8,7 @@ import type { ModelWarning } from '../../kernel/guards/index.js'
 import type { SearchCounts } from '../../properties/internal.js'
 import type { Trace } from '../../traces/index.js'
 import type { MachineTraceFile } from '../../traces/machine/index.js'
-import type { ChangeEffect, ChangeOutput } from '../change/result.js'
+import type { ChangeEffect, ChangeOutput, UntestedChange } from '../change/result.js'
 import type { LassoLengths } from '../counterexamples/result.js'
 import type { Assumption } from '../summary/assumptions.js'
 import type { OnlyLemmas } from '../summary/lemma-result.js'
@@ -19,7 +19,7 @@ export interface ExhaustOutput extends Partial<StateSpaceOutput> {
   /** `protocol` or `protocol/variant`. */
   readonly target: string
   readonly config: string
-  /** The worst verdict of the properties. */
+  /** The worst verdict of the properties, or `unknown` if there is an `untestedChange`. */
   readonly verdict: Verdict
   /** Whether every property behaved as declared; null if that is undecided. */
   readonly asExpected: boolean | null
@@ -57,6 +57,10 @@ export interface ExhaustOutput extends Partial<StateSpaceOutput> {
   readonly change?: ChangeOutput
   /** For a variant or an edited copy without an unexpected violation: whether its change took effect. */
   readonly changeEffect?: ChangeEffect
+  /** Without `config`: present if the search has tested only the base, although steps may differ elsewhere. */
+  readonly untestedChange?: UntestedChange
+  /** Without `config`: the search of the default scope, if the change took no effect there and this scope was searched next. */
+  readonly firstSearch?: ExhaustOutput
   /** The definition of the configuration, if the suite declares it for exhaustive search. */
   readonly exhaustive?: { readonly config: string; readonly fields?: object }
   /** The counts that the suite records for this search, and whether they were reproduced. */

@@ -13,7 +13,7 @@ import { type RunSummary, summarise } from '../summary/index.js'
 import type { WorkerPool } from '../workers/pool.js'
 import { withinLimit } from '../workers/within-limit.js'
 import type { ExhaustFlags } from './options.js'
-import { type SearchPlan, searchPlan } from './plan.js'
+import { type NamedSearchPlan, searchPlan } from './plan.js'
 import { type ExhaustRun, type SearchObserver, searchRunner } from './run.js'
 
 /** A suite has either a result, or the error of its model. */
@@ -55,10 +55,10 @@ export function runProjectExhaust(
 }
 
 /** With `config` or `property`, leaves out the suites that lack it. Throws `UsageError` if none is left. */
-async function planSuiteSearches(word: string, flags: ExhaustFlags): Promise<SearchPlan[]> {
+async function planSuiteSearches(word: string, flags: ExhaustFlags): Promise<NamedSearchPlan[]> {
   const { found } = await lookUpTarget(word, flags)
   const results = await Promise.all(found.map(({ suite }) => searchPlan(`${word}/${suite}`, flags).catch(toError)))
-  const plans = results.filter((result): result is SearchPlan => !(result instanceof Error))
+  const plans = results.filter((result): result is NamedSearchPlan => !(result instanceof Error))
   const isFiltered = (flags.config ?? flags.property) !== undefined && plans.length > 0
   const error = results.find((result) => result instanceof Error && !(isFiltered && result instanceof UsageError))
   if (error !== undefined) throw error

@@ -7,7 +7,7 @@ import type { SearchReport } from '../../explore/exhaustive/index.js'
 import { toModel } from '../../explore/exhaustive/model/index.js'
 import { addCode } from '../causes/add-code.js'
 import { LineWatch } from '../causes/line-watch.js'
-import { EffectWatch, findEffectiveScope, measureChange } from '../change/index.js'
+import { EffectWatch, measureChange } from '../change/index.js'
 import { hasUnexpectedViolation } from '../check/goal.js'
 import { proofConditionOf } from '../check/proof.js'
 import type { FailingFaults } from '../check/wording/unchecked.js'
@@ -20,12 +20,13 @@ import { type RunSummary, summarise } from '../summary/index.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 import { withinLimit } from '../workers/within-limit.js'
+import { type ChangedScope, findChangedScope, hasTestedOnlyBase, suggestChangedScope } from './changed-scope.js'
 import { isProvedBySearch, searchEvidence } from './evidence.js'
-import type { ExhaustContext } from './json.js'
+import { type ExhaustContext, isComplete } from './json.js'
 import type { ExhaustFlags } from './options.js'
 import type { ExhaustOutcome } from './outcome.js'
 import { exhaustTarget } from './phases.js'
-import { type SearchPlan, searchPlan } from './plan.js'
+import { type NamedSearchPlan, type SearchPlan, searchPlan } from './plan.js'
 
 /** The instrumented copy of a model takes tens of megabytes, which a search with less memory than this needs for itself. */
 const LINES_MEMORY_MIN = 256 * 2 ** 20
@@ -54,13 +55,52 @@ export function runExhaust(
   )
 }
 
-/** Returns a function that executes a search and saves its traces. The traces of its calls get distinct names. */
-export function searchRunner(
+type Search = (plan: NamedSearchPlan) => Promise<ExhaustRun>
+
+/**
+ * Returns a function that executes a search and saves its traces. The traces of its calls get distinct names.
+ *
+ * A scope that the user did not choose may miss the change of a variant or an edited copy. A pass there is then followed by
+ * the search of a scope that the change affects, or becomes `unknown` if there is no small one.
+ */
+export function searchRunner(flags: ExhaustFlags, pool: WorkerPool, stop: Stop, observer: SearchObserver): Search {
+  const search = singleSearchRunner(flags, pool, stop, observer)
+  return async (plan) => {
+    const first = await search(plan)
+    const elsewhere = { pool, stop, flags, searched: plan }
+    if (flags.config !== undefined || first.summary.status !== 'passed') {
+      const needsAdvice = flags.suggestsFaults && hasTestedOnlyBase(first.outcome)
+      const effectiveScope = needsAdvice ? await suggestChangedScope(elsewhere) : undefined
+      return effectiveScope === undefined ? first : concluded(first.outcome, { ...first.context, effectiveScope }, plan)
+    }
+    const found = await findChangedScope(elsewhere, first.outcome)
+    if (found === undefined) return first
+    const second = found.plan && (await search(found.plan))
+    if (second !== undefined && judgesChange(second, found))
+      return { ...second, context: { ...second.context, firstSearch: first, isResumable: false } }
+    const outcome = { ...first.outcome, verdict: 'unknown', asExpected: null, untestedChange: found.place } as const
+    return concluded(outcome, first.context, plan)
+  }
+}
+
+/** A trial that hit its limit says no more than the runs of `check` would, and a limit of the user's may hide the change. */
+function judgesChange({ outcome, summary }: ExhaustRun, { isTrial, comparedBase }: ChangedScope): boolean {
+  if (summary.status === 'failed' || outcome.report?.error !== undefined) return true
+  return isComplete(outcome) || (!isTrial && (comparedBase === 'root' || !hasTestedOnlyBase(outcome)))
+}
+
+function concluded(outcome: ExhaustOutcome, context: ExhaustContext, plan: SearchPlan): ExhaustRun {
+  const { effectiveScope } = context
+  const summary = summarise([{ ...outcome, evidence: searchEvidence(outcome, plan), effectiveScope }], 'verdict')
+  return { outcome, context: { ...context, onlyLemmas: summary.onlyLemmas }, summary }
+}
+
+function singleSearchRunner(
   flags: ExhaustFlags,
   pool: WorkerPool,
   stop: Stop,
   { onProgress, showsAdvice }: SearchObserver,
-): (plan: SearchPlan) => Promise<ExhaustRun> {
+): Search {
   const free = uniqueNamer()
   return async (plan) => {
     const hasRoom = (flags.memoryLimit ?? Infinity) >= LINES_MEMORY_MIN
@@ -69,8 +109,8 @@ export function searchRunner(
     const effects = new EffectWatch(pool, flags.show === undefined ? [plan.target] : [])
     const found = await exhaustTarget(pool, plan, stop, onProgress)
     effects.end()
-    const concluded = withEffect(effects, found)
-    const searched = flags.show === undefined ? await withChange(pool, concluded, plan, stop) : concluded
+    const compared = withEffect(effects, found)
+    const searched = flags.show === undefined ? await withChange(pool, compared, plan, stop) : compared
     const advised = await addAdvice(pool, searched, plan.faults, stop, showsAdvice)
     // Only a text report suggests faults, and only it shows code.
     const outcome = flags.suggestsFaults ? await addCode(pool, advised, stop, showsAdvice) : advised
@@ -80,20 +120,15 @@ export function searchRunner(
     const peakMemoryBytes = currentHost().memory.peak()
     const unreached = (await lines?.unreached([outcome]))?.unreached.get(outcome.target)
     const failingFaults = flags.suggestsFaults ? await failingFaultsAfter(pool, outcome, flags.faults) : undefined
-    // If the change made no difference in this scope, the report suggests one in which it does.
-    const isUntested = flags.suggestsFaults && ['none', 'settings'].includes(outcome.changeEffect?.difference ?? '')
-    const effectiveScope = isUntested ? await findEffectiveScope(pool, outcome.target, stop) : undefined
     const context = {
       files,
-      effectiveScope,
       faults: flags.faults,
       peakMemoryBytes,
       failingFaults,
       unreached,
       isResumable: await isResumable(outcome, flags),
     }
-    const summary = summarise([{ ...outcome, evidence: searchEvidence(outcome, plan), effectiveScope }], 'verdict')
-    return { outcome, context: { ...context, onlyLemmas: summary.onlyLemmas }, summary }
+    return concluded(outcome, context, plan)
   }
 }
 

@@ -83,7 +83,12 @@ const hasHitLimit = (report: SearchReport): boolean => isCutShort(report) && rep
 /** Returns the result of the search with the shared bound, and records how far the free search got. */
 function combined(shared: Answer, free: Answer, properties: readonly AnyProperty[]): Answer {
   const answer = withFindingsOf(shared, free, properties)
-  return { ...answer, report: { ...answer.report, freeTimerStates: free.report.distinct } }
+  // Why a property is vacuous with the shared bound may be untrue of the larger search, so that one gives the reason.
+  const findings = answer.report.findings.map((each, i) => {
+    const { vacuous } = free.report.findings[i]!
+    return each.vacuous === undefined || vacuous === undefined ? each : { ...each, vacuous }
+  })
+  return { ...answer, report: { ...answer.report, findings, freeTimerStates: free.report.distinct } }
 }
 
 /**

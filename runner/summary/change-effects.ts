@@ -1,7 +1,7 @@
 /** Says where a result tested only the base of a variant or an edited copy, and what would test the change. */
 import { propertiesFor } from '../../properties/index.js'
 import { count } from '../../traces/render/index.js'
-import type { ChangeEffect } from '../change/result.js'
+import type { ChangeEffect, UntestedChange } from '../change/result.js'
 import type { TargetResult } from './target-result.js'
 
 /** The configurations of one changed model, taken together. */
@@ -16,6 +16,7 @@ export interface EffectSummary extends ChangeEffect {
   readonly proved: number
   readonly provedAsBase: number
   readonly effectiveScope: string | undefined
+  readonly untestedChange: UntestedChange | undefined
   /** Undefined if there were no generated worlds. */
   readonly differsInWorlds: boolean | undefined
 }
@@ -29,7 +30,7 @@ export function summariseEffects(results: readonly TargetResult[]): EffectSummar
     const own = configs.filter(({ target }) => target.suite === suite)
     const effects = own.flatMap(({ changeEffect }) => changeEffect ?? [])
     if (effects.length < own.length) return []
-    const { target, evidence, effectiveScope } = own[0]!
+    const { target, evidence, effectiveScope, untestedChange } = own[0]!
     const proved = own.filter((each) => (each.evidence?.proofs ?? 0) > 0)
     const checkable = Object.keys(suite.protocol.definition.configs).filter(
       (name) => propertiesFor(suite, name).length > 0,
@@ -46,6 +47,7 @@ export function summariseEffects(results: readonly TargetResult[]): EffectSummar
       proved: proved.length,
       provedAsBase: proved.filter(({ changeEffect }) => changeEffect!.difference === 'none').length,
       effectiveScope,
+      untestedChange,
       differsInWorlds: own.find(({ worlds }) => worlds !== undefined)?.worlds?.hasDiffered,
     }
     return [summary]
@@ -94,10 +96,17 @@ function untestedText(effect: EffectSummary, isQuick: boolean, names: OptionName
     settings: `${found}, so only the base's handlers were tested, with other settings.`,
     unknown: `No step was seen to differ from the base, ${base}, but not all were compared. The change may be untested.`,
   }[difference]
+  if (effect.untestedChange !== undefined) return `${lead} ${untestedPlaceText(effect.untestedChange)}`
   if (effect.effectiveScope !== undefined)
     return `${lead} The change takes effect with --config ${effect.effectiveScope}.`
   const condition = difference === 'settings' ? 'If you changed a handler too' : 'Unless it is a refactoring'
   return `${lead} ${condition}, try ${attemptsAt(effect, isQuick, names).join(', then ')}.`
+}
+
+function untestedPlaceText(place: UntestedChange): string {
+  if (place.type === 'interrupted') return 'The search was stopped before it could tell whether steps differ elsewhere.'
+  const where = place.type === 'world' ? 'in a generated world' : `with --config ${place.config}`
+  return `The change takes effect ${where}, which this search has not judged. To accept this scope all the same, name it with --config.`
 }
 
 /** The cheapest come first. */

@@ -1,7 +1,7 @@
 /** What a summary needs to know of each target. */
 import type { Verdict } from '../../checkers/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
-import type { ChangeEffect } from '../change/result.js'
+import type { ChangeEffect, UntestedChange } from '../change/result.js'
 import type { Target } from '../loading/targets.js'
 import type { ProofLimits } from './proof-limits.js'
 
@@ -42,6 +42,7 @@ export interface TargetResult {
   readonly changeEffect?: ChangeEffect | undefined
   /** A scope of `exhaust` in which the change takes effect, if it did not in this one. */
   readonly effectiveScope?: string | undefined
+  readonly untestedChange?: UntestedChange | undefined
   /** Leaves the target out of the overall verdict, as the planted bugs of a whole file are. */
   readonly isExemptFromVerdict?: boolean
   /** Whether a violation ended the work before this target had a result. */

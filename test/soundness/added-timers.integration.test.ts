@@ -5,7 +5,7 @@ import { check, exhaust, replay } from '../../api/index.js'
 import { hasEndlessTimer } from '../../explore/analyses/bounded/index.js'
 import { type AnyProtocol, type Network, System, type ViewOf, vocabulary, vocabularyOf } from '../../kernel/index.js'
 import { addedTimersOf, noteAddedTimers } from '../../kernel/internal.js'
-import { always, catalogue, eventually, suite } from '../../properties/index.js'
+import { always, catalogue, eventually, eventuallyAlways, suite } from '../../properties/index.js'
 import { budgetPhrases } from '../../traces/render/header.js'
 import { breadthFirst, reachable } from '../breadth-first.js'
 import { Reference } from '../reference.js'
@@ -197,6 +197,25 @@ describe.each(Object.entries(ENDLESS))('a flush that is %s without end', (_, flu
   test('still shows a bug that the shared bound would hide', async () => {
     const buggy = buffering((state) => flush(state.highest === 2 ? state.set('buffered', 9) : state))
     expect((await exhaust(suite(buggy, [isPlausible]), limits)).verdict).toBe('invalid')
+  })
+})
+
+describe('a property that is vacuous with the shared bound', () => {
+  const mayGoOn = buffering((state) => choose({ stops: next(written(state)), counts: ENDLESS.counting(state) }))
+  const resultsOf = async (holds: (view: View) => boolean) => {
+    const fairness = { weak: ['deliver', 'timeout'] } as const
+    const subject = suite(mayGoOn, [eventuallyAlways<View>('settles', holds, { fairness })])
+    const options = { config: 'calm', states: 2_000, workers: 1 }
+    const { targets } = await check(subject, { ...options, runs: 20, guided: 0 })
+    return [await exhaust(subject, options), targets[0]!].map(({ properties }) => properties[0]!.verdict)
+  }
+
+  test('passes if the free timers test it', async () => {
+    expect(await resultsOf((view) => highestOf(view) !== 1)).toEqual(['valid', 'valid'])
+  })
+
+  test('is unknown if nothing tests it', async () => {
+    expect(await resultsOf((view) => highestOf(view) !== 9)).toEqual(['unknown', 'unknown'])
   })
 })
 

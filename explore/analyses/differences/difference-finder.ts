@@ -19,8 +19,8 @@ interface WatchOptions {
   readonly comparesAll: boolean
 }
 
-/** Random runs keep their system from one batch to the next. */
-const comparisons = new WeakMap<System, StepComparison>()
+/** Random runs keep their system from one batch to the next. A variant of a variant may be compared with two bases. */
+const comparisons = new WeakMap<System, Map<AnyProtocol, StepComparison>>()
 
 /** The result depends only on the steps, and not on what earlier work has left in the caches. */
 export class DifferenceFinder implements StepListener {
@@ -71,7 +71,8 @@ export class DifferenceFinder implements StepListener {
   #compareSystem(): void {
     const [system, taken] = [this.#system, [...this.#taken]]
     if (system === undefined) return
-    const comparison = getOrInsert(comparisons, system, () => new StepComparison(system, this.base))
+    const byBase = getOrInsert(comparisons, system, () => new Map<AnyProtocol, StepComparison>())
+    const comparison = getOrInsert(byBase, this.base, () => new StepComparison(system, this.base))
     const ids = this.#isSearch ? [...taken, ...withheldInSearch(system, taken)] : taken
     const differs =
       ids.some((id) => comparison.isKnownToDiffer(id)) || comparison.differsIn(ids, this.options.shouldStop)
