@@ -6,7 +6,7 @@ const read = (path) => readFileSync(new URL(`../${path}`, import.meta.url), 'utf
 const { code } = transformSync(read('runner/check/budgets.ts'), { loader: 'ts' })
 const { PHASE_BUDGETS, THOROUGH_FACTOR } = await import(`data:text/javascript,${encodeURIComponent(code)}`)
 
-const HEADING = '| phase | unit | `--quick` | default | `--thorough` | no target | changed by |'
+const HEADING = '| phase | unit | `--quick` | default | `--thorough` | whole catalogue | changed by |'
 const rows = Object.values(PHASE_BUDGETS).map(({ phase, unit, flag, isFixed, ...budgets }) => {
   const numbers = [budgets.quick, budgets.default, budgets.default * (isFixed ? 1 : THOROUGH_FACTOR), budgets.catalogue]
   return `| ${[phase, unit, ...numbers.map((number) => number.toLocaleString('en')), flag ? `\`--${flag}\`` : ''].join(' | ')} |`

@@ -17,4 +17,3 @@ export function unboundedTimerGaps({ protocol }: Target, { end, budgets }: Searc
   if (added === '' || budgets.timeout < Infinity || (end !== 'states' && end !== 'stop')) return []
   return [`no bound limits the added timers (${added}), so try --bounds '{"timeout":1}'`]
 }
-

@@ -1,5 +1,6 @@
 /** Tells from a few random runs whether a change takes effect in a place that no search has covered. */
 
+import type { WorldResult } from '../../explore/analyses/vary/index.js'
 import { DEPTH_DEFAULT } from '../../explore/index.js'
 import { ModelError } from '../../kernel/index.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
@@ -38,6 +39,7 @@ export async function differsInWorlds(sampling: Sampling, target: Target): Promi
   return false
 }
 
+/** A step that throws, or fails an assertion, is never compared. It counts as a difference, lest it pass for a step of the base. */
 async function differsInJob({ pool, stop, comparedBase }: Sampling, target: Target, job: JudgingJob): Promise<boolean> {
   if (stop.reason() !== undefined) return false
   const compared: JudgingJob = { ...job, comparedBase }
@@ -45,9 +47,11 @@ async function differsInJob({ pool, stop, comparedBase }: Sampling, target: Targ
   const watch = new EffectWatch(pool, [target])
   try {
     const result = await awaitJob(pool, pool.run(compared), stop)
-    return 'answer' in result && Boolean((result.answer as WithComparedSteps).comparedSteps?.differing.length)
+    if (!('answer' in result)) return false
+    const { comparedSteps, failure } = result.answer as WithComparedSteps & Pick<WorldResult, 'failure'>
+    const hasThrown = failure !== undefined && failure.property === undefined
+    return hasThrown || Boolean(comparedSteps?.differing.length)
   } catch (error) {
-    // A step that throws, or fails an assertion, is never compared. It must not pass for a step of the base.
     if (error instanceof ModelError) return true
     throw error
   } finally {

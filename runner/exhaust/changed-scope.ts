@@ -59,7 +59,10 @@ export async function findChangedScope(search: Search, outcome: ExhaustOutcome):
 }
 
 async function findElsewhere(search: Search, sampling: Sampling): Promise<ChangedScope | undefined> {
-  const { flags, searched: { target } } = search
+  const {
+    flags,
+    searched: { target },
+  } = search
   const found = await firstDiffering(sampling, await otherScopes(search))
   // A world has budgets of its own, so it says nothing about those that the user has asked for.
   if (found !== undefined || !allowsWorlds(target.suite) || Object.keys(flags.faults ?? {}).length > 0) return found

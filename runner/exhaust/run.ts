@@ -68,7 +68,9 @@ export function searchRunner(flags: ExhaustFlags, pool: WorkerPool, stop: Stop, 
   return async (plan) => {
     const first = await search(plan)
     const elsewhere = { pool, stop, flags, searched: plan }
-    if (flags.config !== undefined || first.summary.status !== 'passed') {
+    // A search that only reaches `sometimes` properties claims no guarantee.
+    const hasGuarantee = first.summary.status === 'passed' && first.summary.evidence.some(({ passes }) => passes > 0)
+    if (flags.config !== undefined || !hasGuarantee) {
       const needsAdvice = flags.suggestsFaults && hasTestedOnlyBase(first.outcome)
       const effectiveScope = needsAdvice ? await suggestChangedScope(elsewhere) : undefined
       return effectiveScope === undefined ? first : concluded(first.outcome, { ...first.context, effectiveScope }, plan)

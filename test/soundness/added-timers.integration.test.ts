@@ -203,8 +203,8 @@ describe.each(Object.entries(ENDLESS))('a flush that is %s without end', (_, flu
 describe('a property that is vacuous with the shared bound', () => {
   const mayGoOn = buffering((state) => choose({ stops: next(written(state)), counts: ENDLESS.counting(state) }))
   const resultsOf = async (holds: (view: View) => boolean) => {
-    const fairness = { weak: ['deliver', 'timeout'] } as const
-    const subject = suite(mayGoOn, [eventuallyAlways<View>('settles', holds, { fairness })])
+    const settles = eventuallyAlways<View>('settles', holds, { fairness: { weak: ['deliver'] } })
+    const subject = suite(mayGoOn, suite(base, [settles]).properties as never)
     const options = { config: 'calm', states: 2_000, workers: 1 }
     const { targets } = await check(subject, { ...options, runs: 20, guided: 0 })
     return [await exhaust(subject, options), targets[0]!].map(({ properties }) => properties[0]!.verdict)

@@ -15,7 +15,9 @@ const search = (changed: typeof base, options: ExhaustOptions = {}) =>
 const storing = (name: string, convert: (value: number) => number, original = base) =>
   variant(original, name, {
     store: {
-      receive: { put: (state, { from, value }) => next(state.set('value', convert(value)), send(from, { type: 'stored' })) },
+      receive: {
+        put: (state, { from, value }) => next(state.set('value', convert(value)), send(from, { type: 'stored' })),
+      },
     },
   })
 
@@ -57,7 +59,10 @@ test('budgets that the user gives apply to the other scopes too', async () => {
 })
 
 test('a refactoring does not hide the change of the variant that it was made from', async () => {
-  expect(await search(storing('refactored', Math.abs, inMemory))).toMatchObject({ verdict: 'invalid', config: 'crashing' })
+  expect(await search(storing('refactored', Math.abs, inMemory))).toMatchObject({
+    verdict: 'invalid',
+    config: 'crashing',
+  })
 })
 
 test('a handler that throws only elsewhere is no refactoring', async () => {
@@ -80,7 +85,10 @@ test('the verdict is unknown if steps differ only where a violation is expected'
 })
 
 test('a limit that keeps the second search from the change gives no pass', async () => {
-  expect(await search(inMemory, { depth: 2 })).toMatchObject({ verdict: 'unknown', untestedChange: { config: 'crashing' } })
+  expect(await search(inMemory, { depth: 2 })).toMatchObject({
+    verdict: 'unknown',
+    untestedChange: { config: 'crashing' },
+  })
 })
 
 test('a search with a checkpoint is followed by a second one too', async () => {

@@ -15,7 +15,8 @@ export const base = protocol({
   roles: {
     writer: role({
       reliable: true,
-      init: ({ config }) => next(Record({ isAcknowledged: false })(), send('store', { type: 'put', value: config.value })),
+      init: ({ config }) =>
+        next(Record({ isAcknowledged: false })(), send('store', { type: 'put', value: config.value })),
       receive: { stored: (state) => next(state.set('isAcknowledged', true)) },
     }),
     store: role({

@@ -17,7 +17,8 @@ const cappedAt = (limit: number, original = base) =>
   variant(original, `capped-at-${limit}`, {
     store: {
       receive: {
-        put: (state, { from, value }) => next(state.set('value', Math.min(value, limit)), send(from, { type: 'stored' })),
+        put: (state, { from, value }) =>
+          next(state.set('value', Math.min(value, limit)), send(from, { type: 'stored' })),
       },
     },
   })

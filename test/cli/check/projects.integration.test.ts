@@ -16,6 +16,24 @@ test('a folder gets one summary and one exit code', async () => {
   expect(code).toBe(0)
 })
 
+test.each([
+  ['a folder', 'sub/a.check.mts', 'plain'],
+  ['a package', 'a/b/c/d/e/f/a.check.ts', '.'],
+])('without a target, the check files of %s are checked', async (_, file, below) => {
+  const cwd = join(projectWith({ [join(below, file)]: FAILING }), below)
+  const { code, stdout, stderr } = await quickly(`check ${QUICK}`, { cwd })
+  expect(stderr).toMatch(/^note: without a target, check runs the check files in this folder/)
+  expect([code, stdout]).toEqual([1, expect.stringContaining("violates 'stays small'")])
+})
+
+test.each([
+  ['only dependencies have check files', { 'package.json': '{}', 'sub/node_modules/x/a.check.ts': FAILING }],
+  ['the package is Faultline itself', { 'package.json': '{ "name": "faultline" }', 'examples/a.check.ts': FAILING }],
+])('the default is the catalogue if %s', async (_, files) => {
+  const { stderr } = await quickly('check --watch', { cwd: projectWith(files) })
+  expect(stderr).toContain('expected a model file with --watch, got no target')
+})
+
 test('the headline of several files covers those with one target, too', async () => {
   const twoConfigs = PASSING.replace('{ default: {} }', '{ first: {}, second: {} }')
   const cwd = projectWith({ 'a.ts': twoConfigs, 'b.ts': FAILING })

@@ -64,14 +64,32 @@ test('a difference in the run of a script counts', async () => {
   ])
 })
 
-test('exhaust proves the first scope of the base, and names one in which the change takes effect', async () => {
-  const { stdout, code } = await quickly(['exhaust', AFTER_CRASHES])
-  expect(stdout).toContain('write-and-read (abd, but')
+test('exhaust of a scope that the change does not affect names one that it does', async () => {
+  const { stdout, code } = await quickly(['exhaust', AFTER_CRASHES, '--config', 'write-and-read'])
   expect(flowed(stdout)).toMatch(/Proved for this scope.* The change takes effect with --config write-and-read-crash\./)
   expect(code).toBe(0)
-  const next = await resultOf(['exhaust', AFTER_CRASHES, '--config', 'write-and-read-crash'])
+})
+
+test('without a configuration, exhaust goes on from the first scope of the base to that one', async () => {
+  const next = await resultOf(['exhaust', AFTER_CRASHES])
   expect(next).toMatchObject({ verdict: 'valid', complete: true, changeEffect: { difference: 'steps' } })
+  expect([next.firstSearch.config, next.config]).toEqual(['write-and-read', 'write-and-read-crash'])
   expect(next.onRecord).toBeUndefined()
+})
+
+test('exhaust is unknown if the change takes effect only in a generated world, and its advice finds the bug', async () => {
+  const cwd = folder()
+  const { code, stdout } = await quickly(['exhaust', `${model('worlds.ts')}/bug`], { cwd })
+  expect([code, flowed(stdout)]).toEqual([2, expect.stringContaining('The change takes effect in a generated world')])
+  const advice = /test the change: (?:npx )?faultline (.*)/.exec(stdout)![1]!
+  expect((await quickly(`${advice} --quick --bail`, { cwd })).code).toBe(1)
+})
+
+test.each([
+  ['throwing', 'unknown'],
+  ['limited', 'valid'],
+])('in exhaust, the suite %s with a change for many participants is %s', async (name, verdict) => {
+  expect((await resultOf(['exhaust', `${model('worlds.ts')}/${name}`])).verdict).toBe(verdict)
 })
 
 test('a property that no scope of the base can check selects a configuration', async () => {

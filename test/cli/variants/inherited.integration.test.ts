@@ -9,6 +9,7 @@ test.each([
   ['unchanged', 0, ', expected (inherited from quorum-store): R + W = 2'],
   ['tooFew', 2, 'the expectation rests on writeQuorum, which this model does not read'],
   ['corrected', 0, '(the expected violation of quorum-store was not found)'],
+  ['corrected', 0, "No violation of 'linearizable' was found in"],
   ['restated', 1, 'but a violation was expected: reads may be stale'],
 ])('the suite %s exits with %i', async (name, code, text) => {
   const ended = await quickly(['check', `${model('inheriting.ts')}/${name}`, '--expected', '--runs', '100'])
@@ -23,6 +24,7 @@ const IGNORES = "'inventory.failed': (state) => next(state),"
 test.each([
   ['untouched', REFUNDS, '', true, undefined],
   ['edited harmlessly', `${REFUNDS} // as before`, '', true, 'applies'],
+  ['said to be repaired', `${REFUNDS} // as before`, `repaired: ['${STUCK}'],`, false, undefined],
   ['given a bug', IGNORES, '', false, 'lapsed'],
   ['given an accepted anomaly', IGNORES, `acceptedAnomalies: { '${STUCK}': 'refunds are manual' },`, true, undefined],
 ])('a copy that is %s', async (_, handler, option, asExpected, status) => {
