@@ -34,7 +34,7 @@ import {
   sizeText,
   symbolicSearchHint,
 } from '../../runner/exhaust/index.js'
-import { hasOnlyScripts } from '../../runner/loading/index.js'
+import { hasOnlyScripts, type Target } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import type { Trace } from '../../traces/index.js'
