@@ -1,7 +1,8 @@
 /** Reads a history in any supported format. */
 
 import { checkOptionNames, nearestName } from '../../kernel/base/index.js'
-import { asUtf8 } from './bytes/encoding.js'
+import { asUtf8, previewText } from './bytes/encoding.js'
+import { withNewlines } from './bytes/lines.js'
 import { HistoryError } from './error.js'
 import { awdit } from './formats/awdit.js'
 import { cobra, readCobra } from './formats/cobra.js'
@@ -79,12 +80,12 @@ function openSource(given: Source, named: HistoryFormat | undefined) {
   const { head, source } = peek(given)
   const format = named ?? recognise(head)
   if (format !== undefined && binary.includes(format)) return { head, source, format }
-  const text = peek({ ...source, chunks: asUtf8(source.chunks, head, source.file) })
+  const text = peek({ ...source, chunks: withNewlines(asUtf8(source.chunks, head, source.file)) })
   return { ...text, format: named ?? recognise(text.head) }
 }
 
 function recognise(bytes: Uint8Array): HistoryFormat | undefined {
-  const head = new TextDecoder().decode(bytes)
+  const head = previewText(bytes)
   return historyFormats.find((format) => format.recognise(head, bytes))
 }
 
@@ -205,6 +206,6 @@ function isBlank(head: Uint8Array): boolean {
 }
 
 function previewOf(head: Uint8Array): string {
-  const text = new TextDecoder().decode(head.subarray(0, 256))
+  const text = previewText(head.subarray(0, 256))
   return JSON.stringify(text.trimStart().split('\n', 1)[0]!.trimEnd().slice(0, 60))
 }
