@@ -21,7 +21,7 @@ import {
   livenessGaps,
   livenessPassText,
 } from '../../runner/check/wording/index.js'
-import { hasRunLater, laterStatesText } from '../../runner/deadlines/index.js'
+import { hasRunLater } from '../../runner/deadlines/index.js'
 import {
   compareWithRecord,
   derivationText,
@@ -40,6 +40,7 @@ import { isVerbose } from '../../runner/platform/index.js'
 import type { Trace } from '../../traces/index.js'
 import { count, withCommas } from '../../traces/render/index.js'
 import { freeTimerGaps, unboundedTimerGaps } from './added-timers-text.js'
+import { clockStepsAfter, furtherWorkPhrases } from './after-search.js'
 import { changeLines } from './change-text.js'
 import { secondSearchText, stepsToChange } from './changed-scope-text.js'
 import { expectedText, thrownText } from './check-text.js'
@@ -122,7 +123,7 @@ function searchExtent(outcome: ExhaustOutcome, context: ExhaustContext, style: S
   const { report, target, properties } = outcome
   const time = report === undefined ? '' : `, in ${outcome.seconds.toFixed(1)} s`
   const resume = isResumable && argv ? [resumeStep(argv, outcome.isOverMemoryLimit === true)] : undefined
-  const checked = [[...extentPhrases(outcome, false), ...laterStatesText(outcome.laterSearches)].join(', ') + time]
+  const checked = [[...extentPhrases(outcome, false), ...furtherWorkPhrases(outcome)].join(', ') + time]
   if (report === undefined || isRefused(report))
     return { scope: [], assumes: [], checked, notChecked: [], next: resume ?? [] }
   const setting = { target, budgets: report.budgets, activity: report.activity }
@@ -139,7 +140,7 @@ function searchExtent(outcome: ExhaustOutcome, context: ExhaustContext, style: S
   ]
   const handlersNever = report.never.handlersNever.filter((name) => !hasRunLater(outcome.laterSearches, name))
   const neverRan = advises ? neverRanLine(target, isVerbose() ? [] : handlersNever, unreached, style) : []
-  const steps = [...stepsToChange(outcome, context), ...stepsThatCheck(settings)]
+  const steps = [...stepsToChange(outcome, context), ...stepsThatCheck(settings), ...clockStepsAfter(outcome)]
   return {
     scope: scopeLines([{ target, budgets: coveredBudgets(report.budgets, outcome) }]),
     assumes: [assumptionPhrases([searchAssumptions(outcome)]).join('; ')],
