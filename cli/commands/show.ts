@@ -9,6 +9,7 @@ import { parseTraceOfAny, rememberSecretsInTrace, renderTrace, type Trace, trace
 import { type ItfTrace, renderItfTrace } from '../../traces/itf/index.js'
 import type { RenderOptions } from '../../traces/render/index.js'
 import type { SHOW_OPTIONS } from '../options.js'
+import type { SourceFlags } from '../pages/source-flags.js'
 import { print, printJson } from '../print.js'
 import { styleOf } from '../text/style.js'
 import { showExport } from './show-export.js'
@@ -20,7 +21,7 @@ export async function showCommand(
   const text = readText(file)
   const trace = await parseShownTrace(text, file)
   if (to !== undefined) return showExport(trace, text, file, { ...flags, export: to })
-  if (html !== undefined) writeText(html, await pageOf(trace, file, flags.hasSource))
+  if (html !== undefined) writeText(html, await pageOf(trace, file, flags))
   if (flags.json) printJson('states' in trace ? trace : traceKind(trace).toFile(trace), { ...flags, isExact: true })
   else if (html === undefined) {
     const { render } = styleOf(flags)
@@ -50,15 +51,15 @@ async function traceText(trace: Trace, file: string, options: RenderOptions): Pr
   return renderTrace({ ...trace, code }, options, notes)
 }
 
-async function pageOf(trace: Trace | ItfTrace, file: string, hasSource = true): Promise<string> {
+async function pageOf(trace: Trace | ItfTrace, file: string, flags: SourceFlags): Promise<string> {
   if ('states' in trace) return statesPage(trace, file)
   const [{ tracePage }, { partsOfFile, sourcesOfFile }] = await Promise.all([
     import('../pages/trace-page.js'),
     import('../pages/trace-report.js'),
   ])
   const load = {
-    hasSource,
-    parts: () => partsOfFile(trace, file, hasSource),
+    hasSource: flags.hasSource ?? true,
+    parts: () => partsOfFile(trace, file, flags),
     sources: () => sourcesOfFile(trace, file),
   }
   return tracePage(trace, load)
