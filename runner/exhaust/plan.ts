@@ -37,6 +37,8 @@ export interface SearchRequest {
   readonly limits: SearchLimits
   /** See `ModelCheckerOptions`. */
   readonly wideWorkMax?: number
+  /** Report the search of the requested scope even if it was cut short, and never a smaller one (`shared-bound.ts`). */
+  readonly keepsScope?: true
   /** Continue after the first violation until every property is decided. */
   readonly untilDecided: boolean
   readonly order: SearchOrder | 'symbolic' | 'auto'
@@ -67,6 +69,11 @@ export interface SearchPlan {
   readonly leftToCheck?: Target['properties']
 }
 
+/** `word` is the argument that names the target, from which the searches of its other scopes can be planned. */
+export interface NamedSearchPlan extends SearchPlan {
+  readonly word: string
+}
+
 /** Default share of the machine's memory that a search may use. */
 const MEMORY_SHARE = 0.7
 
@@ -83,7 +90,7 @@ const OVERRIDING_FLAGS = ['property', 'depth', 'states', 'faults', 'all', 'reduc
 /** Whether some option rules out symbolic search, so that `--search auto` must be breadth-first. */
 const needsExplicit = (flags: ExhaustFlags): boolean => inapplicableOptions(EXHAUST_MODES, 'symbolic', flags).length > 0
 
-export async function searchPlan(word: string, given: ExhaustFlags): Promise<SearchPlan> {
+export async function searchPlan(word: string, given: ExhaustFlags): Promise<NamedSearchPlan> {
   const flags = given.show === undefined ? given : { ...given, property: given.show }
   const target = await searchedTarget(word, flags)
   const shown = flags.show === undefined ? undefined : (target.properties[0] ?? target.scripts?.[0])
@@ -98,7 +105,7 @@ export async function searchPlan(word: string, given: ExhaustFlags): Promise<Sea
   const properties = searched.filter((property) => !added.includes(property))
   const plan = planTargetSearch({ ...target, properties }, flags, shown?.name)
   const past = target.caughtBy === null && !flags.bail && { searchesPast: await toleratedViolations(plan.target) }
-  return { ...plan, request: { ...plan.request, ...past }, notInCheckpoint: added, leftToCheck }
+  return { ...plan, word, request: { ...plan.request, ...past }, notInCheckpoint: added, leftToCheck }
 }
 
 /**
@@ -216,7 +223,7 @@ export function boundedSearchPlan(target: Target, faults: FaultBudgets, states: 
   })
   // A limit on states alone would let each of them cost a million outcomes.
   const wideWorkMax = Math.max(WIDE_WORK_MIN, WIDE_WORK_PER_STATE * states)
-  return { ...plan, request: { ...plan.request, wideWorkMax } }
+  return { ...plan, request: { ...plan.request, wideWorkMax, keepsScope: true } }
 }
 
 function checkpointRequest({ checkpoint, resume = false }: ExhaustFlags): CheckpointRequest | undefined {
