@@ -14,6 +14,9 @@ import type { RowModel } from './rows.js'
 /** A field with more values than this branches on its whole word, through a hash table. */
 const BRANCHES_MAX = 256
 
+/** The bit of an event that marks a transition out of the constraint, as in `wasm/machine.ts`. */
+const EXIT_SHIFT = 30
+
 /** Canonicalisation of machine states under symmetry. */
 export interface MachineCanonicalForms {
   initial(emit: (words: ArrayLike<number>) => void): void
@@ -105,6 +108,17 @@ export class MachineRowModel implements RowModel {
     }
   }
 
+  /** Turns a watch function into that of a step watch, which applies it to each successor outside the constraint. */
+  onExits(evaluate: () => RowAnswer): () => RowAnswer {
+    const { engine, words } = this
+    const exitRead: Read = [2 * words, EXIT_SHIFT, 1]
+    return () => {
+      if (engine.stepWord(0) >>> EXIT_SHIFT === 0) return { answer: 0, read: [exitRead] }
+      const { answer, read } = engine.inSuccessorRow(evaluate)
+      return { answer, read: [exitRead, ...read.map(([word, look, mask]): Read => [word + words, look, mask])] }
+    }
+  }
+
   /** Translates a slot of a `StepSource`, which is the index of a field. */
   readsOf(slot: number): Read[] {
     const field = this.#fields[slot]!
@@ -113,7 +127,7 @@ export class MachineRowModel implements RowModel {
   }
 
   /** The engine identifies an event by its action. */
-  eventKeyOf = (action: number): number => action
+  eventKeyOf = (event: number): number => event & ~(1 << EXIT_SHIFT)
 
   initial(add: () => void): void {
     const emit = (words: ArrayLike<number>) => {

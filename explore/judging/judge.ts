@@ -39,6 +39,7 @@ import { messageWithLine } from '../../kernel/system/index.js'
 import { describeNonBoolean, describeValue } from '../../kernel/value/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import type { AnyStepProperty } from '../../properties/internal.js'
+import { firstViolatingExit, violatingExit } from './constraint-exits.js'
 import { withChangeDetection } from './held-answers.js'
 import { ExplainedSteps } from './steps/index.js'
 
@@ -61,10 +62,14 @@ export class Judge {
 
   constructor(readonly system: System) {}
 
-  /** Returns the index of the first state that violates the property, if any. A `ModelError` carries its schedule. */
+  /**
+   * Returns the index of the first state that violates the property, itself or by a step out of a machine's constraint. A
+   * `ModelError` carries its schedule.
+   */
   failsAt(run: Run, property: AnyProperty): number | undefined {
     try {
-      return this.#firstViolation(run, property)
+      const own = this.#firstViolation(run, property)
+      return firstViolatingExit(this, run, property, own) ?? own
     } catch (error) {
       throw this.#blame(error, run, property)
     }
@@ -76,8 +81,8 @@ export class Judge {
    */
   #blame(error: unknown, run: Run, property: AnyProperty): unknown {
     if (!(error instanceof ModelError) || error.schedule.length > 0) return error
-    for (const index of run.states.keys()) {
-      const first = catchModelError(() => this.#evaluateAt(run, index, property))
+    for (const [index, state] of run.states.entries()) {
+      const first = catchModelError(() => [this.#evaluateAt(run, index, property), violatingExit(this, property, state)])
       if (first instanceof ModelError) return run.prefix(index).blame(first)
     }
     return run.blame(error)
@@ -186,8 +191,12 @@ export class Judge {
 
   /** The message of the exception by which the property is violated after `length` steps of the run, if it threw. */
   thrownAt(run: Run, length: number, property: AnyProperty): string | undefined {
-    if (!isStepProperty(property)) return this.thrown(property, run.states[length]!)
-    const answer = this.stepsOf(property).firstViolation(run)?.answer
+    if (isHistoryProperty(property)) return undefined
+    const state = run.states[length]!
+    const own = isStepProperty(property)
+      ? (this.stepsOf(property).firstViolation(run.prefix(length))?.answer ?? true)
+      : this.answer(property, state)
+    const answer = own === true ? violatingExit(this, property, state)?.answer : own
     return typeof answer === 'string' ? answer : undefined
   }
 

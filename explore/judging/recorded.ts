@@ -28,6 +28,7 @@ import {
   unshrunkScenarioOf,
 } from '../../traces/index.js'
 import { withoutStartStep } from '../../traces/machine/index.js'
+import { withViolatingExit } from './constraint-exits.js'
 import {
   blockedClientSentences,
   downNodeSentences,
@@ -54,27 +55,35 @@ export function checkedTrace(
     const unshrunk = context.unshrunk ?? unshrunkScenarioOf(run.system)
     return checkedTrace(listed, property, new Judge(listed.system), { ...context, unshrunk })
   }
+  const withExit = withViolatingExit(judge, run, property)
+  if (withExit !== run) return checkedTrace(withExit, property, judge, withFurtherStep(context))
   const fields = {
     ...context,
     property: traceProperty(property),
     ...guardedFields(() => ({ ...explain(run, property, judge), ...readsOf(run, property, judge) })),
   }
   const trace = recordTrace(run, fields)
+  // A schedule cannot leave a machine's constraint, but the state before the exit answers for it.
+  const scheduled = run.system.native?.isBeyondConstraint(run.last) ? run.prefix(run.length - 1) : run
   for (let i = 0; i < 2; i++) {
-    const replayed = replayTrace(trace, run.system)
+    const replayed = replayTrace(scheduled === run ? trace : recordTrace(scheduled, fields), run.system)
     const { seed, run: number } = context.origin
-    if (judge.failsAt(replayed, property) !== run.length)
+    if (judge.failsAt(replayed, property) !== scheduled.length)
       throw new KernelBug(`a counterexample of '${property.name}' (seed ${seed}, run ${number}) did not replay`)
   }
   if (!isStepProperty(property)) return withoutStartStep(trace)
   const steps = judge.stepsOf(property)
   const whole = steps.withViolatingLoop(run)
   if (whole === run) return withoutStartStep(steps.annotate(trace, run))
-  // The search for a shorter run did not count the self-loop.
-  const minimality = context.minimality === 'shortest' ? '1-minimal' : context.minimality
-  const origin = { ...context.origin, steps: context.origin.steps + 1 }
-  return withoutStartStep(recordTrace(whole, { ...fields, minimality, origin }))
+  return withoutStartStep(recordTrace(whole, withFurtherStep(fields)))
 }
+
+/** A self-loop, or an exit from the constraint, is appended after the search for a shorter run, which did not count it. */
+const withFurtherStep = <Context extends Pick<TraceContext, 'minimality' | 'origin'>>(context: Context): Context => ({
+  ...context,
+  minimality: context.minimality === 'shortest' ? '1-minimal' : context.minimality,
+  origin: { ...context.origin, steps: context.origin.steps + 1 },
+})
 
 function readsOf(run: Run, property: AnyProperty, judge: Judge): Pick<TraceContext, 'reads'> {
   if (isHistoryProperty(property)) return {}
@@ -105,7 +114,8 @@ export function reachedTrace(
 export const explain = (run: Run, property: AnyProperty, judge: Judge): Required<TraceExplanation> =>
   guardedFields(() => explanationFields(violationSentences(run, property, judge)))
 
-export function violationSentences(run: Run, property: AnyProperty, judge: Judge): ExplanationSentence[] {
+export function violationSentences(given: Run, property: AnyProperty, judge: Judge): ExplanationSentence[] {
+  const run = withViolatingExit(judge, given, property)
   if (isHistoryProperty(property)) return withDistinctValues(() => explainHistory(run, property.checker))
   return [
     ...explainPredicate(run, property, judge),

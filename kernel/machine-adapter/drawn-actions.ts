@@ -104,6 +104,8 @@ export function canChange(system: MachineSystem, action: number, state: MachineS
 export interface OutcomeSample {
   /** One draw for each distinct next state, which may be the state itself. */
   readonly draws: readonly DrawnOutcome[]
+  /** The draws that leave the constraint. */
+  readonly exits: readonly DrawnOutcome[]
   readonly isComplete: boolean
 }
 
@@ -115,15 +117,17 @@ export function sampleOutcomes(
   size: number,
 ): OutcomeSample | undefined {
   const found = new Map<string, DrawnOutcome>()
+  const exits: DrawnOutcome[] = []
   const add = (pick: Picker): boolean => {
     const draw = system.draw(action, state, pick)
     if (draw?.next !== undefined && !found.has(draw.next.join())) found.set(draw.next.join(), draw)
+    if (draw?.exit !== undefined) exits.push(draw)
     return draw !== undefined
   }
   const combinations = new Combinations()
   do {
     if (!add(combinations.pick)) return undefined
-    if (!combinations.advance()) return { draws: [...found.values()], isComplete: true }
+    if (!combinations.advance()) return { draws: [...found.values()], exits, isComplete: true }
   } while (combinations.passed < size || combinations.countMin <= NARROW_OUTCOMES_MAX)
   const pick = randomPicker(0)
   for (let i = 0; i < size; i++) add(pick)
@@ -132,7 +136,7 @@ export function sampleOutcomes(
   const change = [...found.values()].some((draw) => changes(state, draw))
     ? null
     : drawChange(system, action, state, pick)
-  return { draws: [...found.values(), ...(change ? [change] : [])], isComplete: false }
+  return { draws: [...found.values(), ...(change ? [change] : [])], exits, isComplete: false }
 }
 
 /** Returns the first combination that leads to `next`. Expects an action whose combinations have been enumerated. */

@@ -26,5 +26,6 @@ export {
   unwrapActionError,
 } from './as-protocol.js'
 export { canChange, drawChange, hasOutcome, sampleOutcomes } from './drawn-actions.js'
+export { type ConstraintExit, exitsFrom, findExit } from './exits.js'
 export { type ActionMessage, MACHINE_NODE, START } from './running-machine.js'
 export { hasSelfLoop, type SelfLoops, selfLoopChoice, selfLoopsOf } from './self-loops.js'

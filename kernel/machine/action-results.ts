@@ -31,6 +31,8 @@ declare const FAULTLINE_PAGE: true | undefined
 export interface DrawnOutcome {
   /** `undefined` if the action is disabled for these picks. It may equal the state before. */
   readonly next: MachineState | undefined
+  /** Set in place of `next` if that state is outside the constraint. */
+  readonly exit?: MachineState
   readonly picks: readonly OfferedPick[]
   /** The number of outcomes that the user's code computed for it. */
   readonly width: number

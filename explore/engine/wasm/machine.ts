@@ -6,12 +6,15 @@ import { ACTIONS, CHILD, CONSTRAINT, NEXT, PARENT } from './memory-map'
 import { copyRow } from './rows'
 import { emitKey, emitKeys, emitRow } from './search'
 import { cacheJudgedRules, judgedRules } from './step-cache'
-import { isWatching, judgeKeyStep, setEvent } from './steps'
+import { isWatching, judgeKeyStep, judgeStep, setEvent } from './steps'
 import { threadBase } from './thread-local'
 import { evaluateTree, evaluateTreeOnKey } from './trees'
 
 /** Write record: word offset, mask of the bits to keep, bits to set. */
 const WRITE: usize = 12
+
+/** Marks the event of a transition that leaves the constraint. It is judged, but its state is not stored. */
+const EXIT: u32 = 1 << 30
 
 /** Emits the successors of the parent row and returns the number of transitions. */
 export function expandMachine(): u32 {
@@ -23,7 +26,6 @@ export function expandMachine(): u32 {
   for (let action: u32 = 0; action < actions; action++) {
     const outcome = evaluateTree(action, row)
     if (outcome <= DISABLED) continue
-    setEvent(action)
     // Outcome record: coverage flag, branch count, then each branch's write count and writes.
     let branch = <usize>outcome + 8
     // Write the flag only once: other threads read the same cache line.
@@ -36,8 +38,13 @@ export function expandMachine(): u32 {
         store<u32>(word, (load<u32>(word) & load<u32>(write, 4)) | load<u32>(write, 8))
       }
       branch = end
-      if (constraint !== NO_NUMBER && evaluateTree(constraint, child) <= DISABLED) continue
+      const isExit = constraint !== NO_NUMBER && evaluateTree(constraint, child) <= DISABLED
       if (hasMissed) return transitions
+      setEvent(isExit ? action | EXIT : action)
+      if (isExit) {
+        if (isWatching) judgeStep(child)
+        continue
+      }
       emitRow(child)
       transitions++
     }

@@ -14,6 +14,7 @@ import { NETWORK_BIT } from '../../../kernel/system/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { ClusterRowModel } from '../../engine/cluster/model.js'
 import { type RowAnswer, SEEN } from '../../engine/engine.js'
+import { judgesExits, violatingExit } from '../../judging/constraint-exits.js'
 import { VacuityDetector } from '../../judging/coverage/vacuity.js'
 import type { Judge } from '../../judging/judge.js'
 import { GeneralStepJudge, NodeStepJudge, type StepJudge } from '../../judging/steps/index.js'
@@ -64,6 +65,17 @@ export class ClusterMonitor extends PropertyMonitor<AnyProperty> {
   }
 
   protected functionsOf(tally: PropertyProgress<AnyProperty>): readonly (() => RowAnswer)[] {
+    const { judge, model } = this
+    if (!judgesExits(judge, tally.property)) return this.#ownFunctionsOf(tally)
+    // As in a run, a state of a machine's adapter also answers for the steps that leave the constraint.
+    const leavesWithViolation = (): RowAnswer => ({
+      answer: matchCode(violatingExit(judge, tally.property, model.state()) !== undefined),
+      read: model.readsOf(0),
+    })
+    return [...this.#ownFunctionsOf(tally), leavesWithViolation]
+  }
+
+  #ownFunctionsOf(tally: PropertyProgress<AnyProperty>): readonly (() => RowAnswer)[] {
     const { judgedOn, property } = classifyProperty(tally.property)
     switch (judgedOn) {
       case 'states': {
@@ -215,7 +227,7 @@ export class ClusterMonitor extends PropertyMonitor<AnyProperty> {
   }
 
   protected thrown(property: AnyProperty): string | undefined {
-    return isReachability(property) ? undefined : this.judge.thrown(property, this.model.state())
+    return isReachability(property) || isStepProperty(property) ? undefined : this.judge.thrown(property, this.model.state())
   }
 
   protected impure(): ModelError {

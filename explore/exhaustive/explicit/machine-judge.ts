@@ -1,5 +1,6 @@
 /** Evaluates properties on the states of a plain machine. */
 import {
+  isInvariant,
   isReachability,
   isStepProperty,
   PROPERTY_KINDS,
@@ -7,10 +8,10 @@ import {
 } from '../../../kernel/base/property-kinds/index.js'
 import { KernelBug, ModelError } from '../../../kernel/index.js'
 import type { MachineState, MachineSystem } from '../../../kernel/machine/index.js'
-import { impurityError } from '../../../kernel/machine-adapter/internal.js'
+import { exitsFrom, impurityError } from '../../../kernel/machine-adapter/internal.js'
 import type { MachineProperty } from '../../../properties/index.js'
 import type { AnyStepProperty } from '../../../properties/internal.js'
-import type { RowAnswer } from '../../engine/engine.js'
+import { type RowAnswer, SEEN } from '../../engine/engine.js'
 import type { MachineRowModel } from '../../engine/machine-rows.js'
 import type { PropertyAnswer } from '../../judging/judge.js'
 import { machineStepJudge, type StepJudge } from '../../judging/steps/index.js'
@@ -34,11 +35,16 @@ export class MachineJudge {
 
   violatingInitialState(judge: StepJudge): MachineState | undefined {
     let found: MachineState | undefined
-    if (judge.property.step.form === 'refinement')
-      this.system.initial((words) => {
-        if (found === undefined && judge.initialAnswer(Array.from(words)) !== true) found = Array.from(words)
-      })
+    const note = (words: Int32Array): void => {
+      if (found === undefined && judge.initialAnswer(Array.from(words)) !== true) found = Array.from(words)
+    }
+    if (judge.property.step.form === 'refinement') this.system.initial(note, note)
     return found
+  }
+
+  /** Returns the first successor beyond the constraint that violates an invariant. Those of `null` are initial states. */
+  violatingExit(invariant: StatePredicate, state: MachineState | null): MachineState | undefined {
+    return exitsFrom(this.system, state).find(({ after }) => this.answer(invariant, after) !== true)?.after
   }
 
   /**
@@ -70,6 +76,30 @@ export class MachineMonitor extends PropertyMonitor<Property> {
     for (const progress of this.progresses)
       if (isStepProperty(progress.property)) progress.judge = judge.stepsOf(progress.property)
     this.watch()
+    if (judge.system.constraint === undefined) return
+    for (const progress of this.progresses) if (isInvariant(progress.property)) this.#watchExits(progress)
+  }
+
+  /** The states beyond the constraint are never stored, so an invariant judges them as the ends of steps. */
+  #watchExits(progress: PropertyProgress<Property>): void {
+    const { property } = progress
+    const { engine } = this.model
+    const initial = this.judge.violatingExit(property, null)
+    if (initial !== undefined) {
+      progress.threw = this.#thrownIn(property, initial)
+      this.decideByStep(progress, 0, false)
+      return
+    }
+    const evaluate = this.functionsOf(progress)[0]!
+    const step = this.model.onExits(() => {
+      const result = evaluate()
+      // The first match decides the property, and its state is at hand only now.
+      if (result.answer === SEEN) progress.threw = this.thrown(property)
+      return result
+    })
+    const seen = (state: number): void => this.decideByStep(progress, state, true)
+    const number = engine.watchSteps({ step, seen, impure: () => this.impure(property) })
+    progress.stepWatch = { readsNetwork: false, end: () => engine.wasm.endStepWatch(number) }
   }
 
   protected functionsOf({ property }: PropertyProgress<Property>): readonly (() => RowAnswer)[] {
@@ -94,7 +124,11 @@ export class MachineMonitor extends PropertyMonitor<Property> {
   }
 
   protected thrown(property: Property): string | undefined {
-    const answer = this.judge.answer(property, this.model.state())
+    return this.#thrownIn(property, this.model.state())
+  }
+
+  #thrownIn(property: Property, state: MachineState): string | undefined {
+    const answer = this.judge.answer(property, state)
     return typeof answer === 'string' ? answer : undefined
   }
 

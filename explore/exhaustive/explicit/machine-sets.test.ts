@@ -124,7 +124,7 @@ test('initial values may depend on each other', () => {
 
 describe('a constraint', () => {
   type View = { readonly n: number }
-  const small = always<View>('it is small', ({ n }) => n < 6)
+  const small = always<View>('it is small', ({ n }) => n !== 7 && n !== 10)
   const counting = (constraint: unknown, property: object = small) =>
     exhaustMachine(
       machineSuite(
@@ -143,7 +143,7 @@ describe('a constraint', () => {
     ({ n }: { n: number }) =>
       n <= last
 
-  test('excludes the states that violate it, including initial ones', () => {
+  test('neither counts nor expands the states that violate it, including initial ones', () => {
     const { set, report, properties } = counting(upTo)
     expect([set.size, report.end]).toEqual([6, 'complete'])
     expect(properties).toMatchObject([{ verdict: 'valid' }])

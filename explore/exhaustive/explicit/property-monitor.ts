@@ -10,7 +10,7 @@ export interface StateFinding {
   readonly property: string
   /** Index of the first state, in search order, that violates the property, or satisfies it if it is a `sometimes`. */
   readonly index?: number
-  /** Set if the violation is a step from that state. */
+  /** Set if the violation is a step from that state, or the state beyond a machine's constraint that a step leads to. */
   readonly isStep?: true
   /** The error message, if the property threw in that state. */
   readonly threw?: string
@@ -58,6 +58,7 @@ export class PropertyProgress<P extends NamedProperty> {
   readonly watches: number[] = []
   /** For a step property. */
   judge: StepJudge | undefined
+  /** For a step property, or for an invariant of a machine with a constraint. */
   stepWatch: StepWatch | undefined
   isStep = false
 
@@ -93,11 +94,12 @@ export abstract class PropertyMonitor<P extends NamedProperty> {
   protected watch(): void {
     for (const progress of this.progresses) {
       const { judge } = progress
-      if (judge !== undefined) {
-        if (this.violatesInitially(judge)) this.decideByStep(progress, 0, false)
-        else progress.stepWatch = this.watchSteps(judge, (state) => this.decideByStep(progress, state, true))
+      if (judge !== undefined && this.violatesInitially(judge)) {
+        this.decideByStep(progress, 0, false)
         continue
       }
+      if (judge !== undefined)
+        progress.stepWatch = this.watchSteps(judge, (state) => this.decideByStep(progress, state, true))
       const functions = this.functionsOf(progress)
       // Any conjunct can violate a property, but a `sometimes` needs all conjuncts in one state.
       const watched = isReachability(progress.property) ? [functions] : functions.map((each) => [each])
@@ -117,7 +119,7 @@ export abstract class PropertyMonitor<P extends NamedProperty> {
     progress.index = index
     progress.threw = this.thrown(property)
     if (!isReachability(property) || progress.threw !== undefined) this.#violated.push(property.name)
-    for (const watch of progress.watches) this.model.engine.wasm.endWatch(watch)
+    this.#endWatches(progress)
     return this.canStop
   }
 
@@ -126,9 +128,14 @@ export abstract class PropertyMonitor<P extends NamedProperty> {
     if (progress.index !== undefined || this.#hasEnded) return
     progress.index = index
     progress.isStep = isStep
-    progress.stepWatch?.end()
+    this.#endWatches(progress)
     this.#violated.push(progress.property.name)
     this.isDecidedByStep = this.canStop
+  }
+
+  #endWatches({ watches, stepWatch }: PropertyProgress<P>): void {
+    for (const watch of watches) this.model.engine.wasm.endWatch(watch)
+    stepWatch?.end()
   }
 
   /** Call it when the search has ended. Transitions that are generated later are not part of it. */

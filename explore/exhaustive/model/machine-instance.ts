@@ -1,6 +1,6 @@
 /** A plain machine in one configuration, set up for exhaustive search. */
 
-import { isLiveness, isReachability, isStepProperty } from '../../../kernel/base/property-kinds/index.js'
+import { isInvariant, isLiveness, isReachability, isStepProperty } from '../../../kernel/base/property-kinds/index.js'
 import {
   BUDGETS,
   type Budgets,
@@ -134,8 +134,8 @@ export class MachineInstance implements ModelInstance {
     }
     this.#verdicts = new VerdictSymmetry(verdicts, safety)
     // Comparing a step property takes all successors of a state, which is too slow for a sample during the search.
-    const sampled = new VerdictSymmetry(
-      verdicts,
+    const sampled = new VerdictSymmetry<Property>(
+      { ...verdicts, of: (property, state) => this.judge.answer(property, state) === true },
       safety.filter((each) => !isStepProperty(each)),
     )
     this.validator = checkReductions
@@ -147,11 +147,17 @@ export class MachineInstance implements ModelInstance {
     this.progress = new MachineProgress(system, this.fair)
   }
 
-  /** For a step property: whether it holds of all steps from the state. */
+  /** A step property must hold of all steps from the state, and an invariant also in its successors beyond the constraint. */
   #holdsIn(property: Property, state: MachineState): boolean {
-    if (!isStepProperty(property)) return this.judge.answer(property, state) === true
+    const { judge } = this
+    if (!isStepProperty(property) && judge.answer(property, state) !== true) return false
+    if (!isStepProperty(property) && !isInvariant(property)) return true
     // An action may fail in a state that the search did not expand.
-    const violating = catchModelError(() => violatingAction(this.rows.system, this.judge.stepsOf(property), state))
+    const violating = catchModelError(() =>
+      isStepProperty(property)
+        ? violatingAction(judge.system, judge.stepsOf(property), state)
+        : judge.violatingExit(property, state),
+    )
     return violating === undefined || violating instanceof ModelError
   }
 
@@ -200,12 +206,23 @@ export class MachineInstance implements ModelInstance {
       this.#stepPath(this.judge.stepsOf(property), finding, set)
       return
     }
-    const real = this.judge.answer(property, this.#pathTo(set, finding.index!).at(-1)!)
+    const real = this.judge.answer(property, this.#statePath(property, finding, set).at(-1)!)
     if (real === !isReachability(property)) throw this.reduction.irreproducible()
   }
 
   #pathTo(set: States, index: number): MachineState[] {
     return this.reduction?.realPathTo(set, index) ?? pathTo(set, index)
+  }
+
+  /** Returns the path to the state that decides an invariant or a `sometimes`. That of an invariant may be beyond the constraint. */
+  #statePath(property: Property, { index, isStep }: StateFinding, set: States): MachineState[] {
+    const initial = index === 0 && isInvariant(property) ? this.judge.violatingExit(property, null) : undefined
+    if (initial !== undefined) return [initial]
+    const path = this.#pathTo(set, index!)
+    if (!isStep) return path
+    const exit = this.judge.violatingExit(property, path.at(-1)!)
+    if (exit === undefined) throw this.reduction?.irreproducible() ?? impurityOf(`property '${property.name}'`)
+    return [...path, exit]
   }
 
   /** Returns the path to the first violation of a step property. */
@@ -319,7 +336,7 @@ export class MachineInstance implements ModelInstance {
       const sentences = () => explainStep(judge, path, machineStepValues(system, judge, path))
       return { steps: withAbstractRun(steps, judge, path), ...guardedFields(() => explanationFields(sentences())) }
     }
-    const path = this.#pathTo(set, finding.index!)
+    const path = this.#statePath(property, finding, set)
     return {
       steps: this.rows.system.traceOf(path),
       ...guardedFields(() => explanationFields(this.#explain(property, path))),

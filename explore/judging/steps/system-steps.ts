@@ -152,7 +152,9 @@ export class SystemSteps {
   }
 
   #loopsAt(state: State): SelfLoops {
-    this.#loops[state[0]!] ??= selfLoopsOf(this.plain!, this.#stateOf(state))
+    const own = this.#stateOf(state)
+    // A state beyond the constraint is not expanded.
+    this.#loops[state[0]!] ??= this.plain!.isWithin(own) ? selfLoopsOf(this.plain!, own) : { found: [], unsure: [] }
     return this.#loops[state[0]!]!
   }
 
@@ -193,13 +195,14 @@ export class SystemSteps {
   }
 }
 
-/** Returns the first step of a machine from `state` that violates the property. */
+/** Returns the first step of a machine from `state` that violates the property. It may leave the constraint. */
 export function violatingAction(
   system: MachineSystem,
   judge: StepJudge,
   state: MachineState,
 ): { readonly action: number; readonly after: MachineState } | undefined {
   const steps: { readonly action: number; readonly after: MachineState }[] = []
-  system.successors(state, (words) => steps.push({ action: system.lastAction, after: Array.from(words) }))
+  const add = (words: Int32Array): void => void steps.push({ action: system.lastAction, after: Array.from(words) })
+  system.successorsExcept(() => false, state, add, add)
   return steps.find(({ action, after }) => judge.answer(state, after, action) !== true)
 }

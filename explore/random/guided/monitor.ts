@@ -10,6 +10,7 @@ import {
 import { mayBeQuiescent, type State } from '../../../kernel/index.js'
 import { undecidedWaitIn } from '../../../kernel/internal.js'
 import type { AnyProperty } from '../../../properties/index.js'
+import { violatingExit } from '../../judging/constraint-exits.js'
 import { type Judge, needsEveryPrefix, type PropertyAnswer } from '../../judging/judge.js'
 import { AnswerProbe, CycleTables, isSameState, LassoFinder } from '../../liveness/progress/index.js'
 import { InvariantCache } from './invariant-cache.js'
@@ -119,6 +120,9 @@ export class Monitor {
           judgedOn satisfies never
       }
     }
+    if (judge.system.native?.hasConstraint)
+      for (const property of this.#open)
+        this.#expectTrue(property, violatingExit(judge, property, state)?.answer ?? true, path, steps)
   }
 
   #expectTrue(property: AnyProperty, answer: PropertyAnswer, path: Path, steps: number): void {
