@@ -4,14 +4,7 @@
  * Each line is written with one system call before the operation continues, so a crash leaves only complete lines. An
  * operation without a completion has an unknown outcome.
  */
-import {
-  checkOptionNames,
-  type EventType,
-  sameValue,
-  suggestName,
-  type Value,
-  warnCaller,
-} from '../../kernel/base/index.js'
+import { checkOptionNames, type EventType, sameValue, suggestName, type Value } from '../../kernel/base/index.js'
 import { findStepMismatch } from './completion-steps.js'
 import { RECEIPT_FIELD } from './formats/fields.js'
 import { jsonLine } from './formats/write-json-lines.js'
@@ -160,7 +153,7 @@ function warnOfUnknownMethods(client: object, names: readonly string[]): void {
       : [...Object.getOwnPropertyNames(object), ...keysOf(Object.getPrototypeOf(object))]
   for (const name of unknown) {
     const known = keysOf(client).filter((key) => key !== 'constructor' && key !== name)
-    warnCaller(`record: the client has no method '${name}' to record; ${suggestName(name, known)}`)
+    emitWarning(`record: the client has no method '${name}' to record; ${suggestName(name, known)}`)
   }
 }
 

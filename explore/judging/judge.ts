@@ -82,7 +82,10 @@ export class Judge {
   #blame(error: unknown, run: Run, property: AnyProperty): unknown {
     if (!(error instanceof ModelError) || error.schedule.length > 0) return error
     for (const [index, state] of run.states.entries()) {
-      const first = catchModelError(() => [this.#evaluateAt(run, index, property), violatingExit(this, property, state)])
+      const first = catchModelError(() => [
+        this.#evaluateAt(run, index, property),
+        violatingExit(this, property, state),
+      ])
       if (first instanceof ModelError) return run.prefix(index).blame(first)
     }
     return run.blame(error)

@@ -1,6 +1,5 @@
 /** Validates the names and options that public functions are given, since the caller may never have been type-checked. */
-import { warnCaller } from './load-listener.js'
-import { noSuchName, shownNames, suggestName } from './nearest.js'
+import { noSuchName, shownNames, unknownOptionText } from './nearest.js'
 import { ArgumentError } from './usage-error.js'
 
 /** Ignores case, the separator of words, and the colon of an EDN keyword. */
@@ -37,25 +36,16 @@ export type OptionShape<Options> = {
   readonly [Key in keyof Options]-?: 0 | readonly Extract<Options[Key], string>[]
 }
 
-/** One function may pass its options on to another, which must not repeat the warning. */
-const reported = new WeakSet<object>()
-
-/**
- * Warns of an unknown option, which programs may have passed since before it was checked.
- * @throws UsageError if the value of an option is an unknown name
- */
+/** @throws UsageError for an unknown option, or if the value of an option is an unknown name */
 export function checkOptionNames<Options>(
   caller: string,
   given: Options | undefined,
   shape: OptionShape<NoInfer<Options>>,
 ): void {
   if (given === undefined || given === null) return
-  if (typeof given !== 'object') {
-    warnCaller(`${caller}: expected an object of options, got ${describeArgument(given)}, which is ignored`)
-    return
-  }
+  if (typeof given !== 'object')
+    throw new ArgumentError(`${caller}: expected an object of options, got ${describeArgument(given)}`)
   const choices: Readonly<Record<string, 0 | readonly string[]>> = shape
-  const isReported = reported.has(given)
   for (const [key, value] of Object.entries(given)) {
     if (value === undefined) continue
     const names = Object.hasOwn(choices, key) ? choices[key] : undefined
@@ -63,8 +53,6 @@ export function checkOptionNames<Options>(
       throw new ArgumentError(
         noSuchName('value', String(value), names, { where: `for the option ${key} of ${caller}` }),
       )
-    if (names !== undefined || isReported) continue
-    reported.add(given)
-    warnCaller(`${caller}: unknown option '${key}' is ignored; ${suggestName(key, Object.keys(choices))}`)
+    if (names === undefined) throw new ArgumentError(`${caller}: ${unknownOptionText(key, Object.keys(choices))}`)
   }
 }

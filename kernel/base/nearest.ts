@@ -51,6 +51,15 @@ export function suggestName(got: string, known: readonly string[]): string {
   return `the nearest are ${nearest.map(({ name }) => name).join(', ')}`
 }
 
+/** Words the error for an unknown option. A key that is no misspelling may be a note of the user's, which has to go. */
+export function unknownOptionText(key: string, known: readonly string[]): string {
+  const typo = findTypo(key, known)
+  if (typo !== undefined) return `unknown option '${key}'; did you mean ${typo}?`
+  const nearest = nearestName(key, known)
+  const others = nearest === undefined ? `use one of ${known.join(', ')}` : `write ${nearest}`
+  return `unknown option '${key}'; delete it, or ${others}`
+}
+
 interface Lookup {
   /** Text that follows the name, such as `of raft`. */
   readonly where?: string

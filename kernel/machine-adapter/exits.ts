@@ -48,7 +48,10 @@ export function sampleExits(system: MachineSystem, state: MachineState | null): 
 export function findExit(
   system: MachineSystem,
   before: MachineState | null,
-  { action: label, choices }: { readonly action: string | null; readonly choices?: readonly StoredChoice[] | undefined },
+  {
+    action: label,
+    choices,
+  }: { readonly action: string | null; readonly choices?: readonly StoredChoice[] | undefined },
   isWanted: (state: MachineState) => boolean,
 ): ConstraintExit | undefined {
   const isWantedExit = ({ after }: ConstraintExit): boolean => isWanted(after)

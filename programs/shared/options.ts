@@ -1,11 +1,10 @@
-/** Checks the options of a function whose result is not a role, a protocol or a property, and so carries no warnings. */
-import { warnCaller } from '../../kernel/base/index.js'
+/** Checks the options of a function whose result is not a role, a protocol or a property. */
 import { type Callee, Declaration } from '../../kernel/guards/index.js'
 import { ModelError } from '../../kernel/index.js'
 
-/** Throws `ModelError` for a misspelt option, and warns of any other unknown one. */
+/** Throws `ModelError` for an unknown option. */
 export function checkCallOptions(callee: Callee, caller: string, given: unknown, known: readonly string[]): void {
-  for (const { message } of new Declaration(callee).checkOptions(caller, given, known).warnings) warnCaller(message)
+  new Declaration(callee).checkOptions(caller, given, known)
 }
 
 /** Throws `ModelError` unless an option is a whole number of at least `least`. */

@@ -19,7 +19,6 @@ export interface Declared {
 
 export interface LoadRecord {
   readonly declared: Declared[]
-  readonly ignoredOptions: { readonly message: string; readonly call: CallStack }[]
 }
 
 /** A planted bug needs only the names of its variant and of the property that catches it. */
@@ -40,7 +39,7 @@ export async function recordLoad<T>(record: LoadRecord, load: () => Promise<T>):
   // The same file is being loaded already.
   if (active.has(record)) return load()
   active.add(record)
-  setLoadListener({ declared: onDeclared, warned: onWarned })
+  setLoadListener({ declared: onDeclared })
   try {
     return await load()
   } finally {
@@ -56,11 +55,6 @@ function onDeclared(kind: DeclaredKind, value: object, callee: (...args: never[]
       declared.isUsed = true
     })
   for (const record of active) record.declared.push(declared)
-}
-
-function onWarned(message: string): void {
-  const call = captureStack(onWarned)
-  for (const record of active) record.ignoredOptions.push({ message, call })
 }
 
 /** The field is an ordinary one again after its first access, unless the object has been frozen. */

@@ -58,7 +58,7 @@ const loadedModels = new Map<string, ModelFile>()
 async function loadModel(file: string): Promise<ExportedModel & { readonly names: readonly string[] }> {
   // Install the hooks first: a top-level alias such as `const { random } = Math` would otherwise bypass them.
   installGuards()
-  const known = getOrInsert(loadedModels, resolve(file), () => ({ record: { declared: [], ignoredOptions: [] } }))
+  const known = getOrInsert(loadedModels, resolve(file), () => ({ record: { declared: [] } }))
   const load = () => importFile(file, 'a model file')
   const exported = await (known.model === undefined ? recordLoad(known.record, load) : load())
   known.model ??= findExportedSuites(exported)

@@ -16,11 +16,7 @@ import type { Declared, LoadRecord } from './declarations.js'
 import type { ExportedModel } from './exported-suites.js'
 
 /** `file` is the absolute path of the model file. Stacks are formatted only if something is unused, because that is slow. */
-export function findLoadWarnings(
-  file: string,
-  { declared, ignoredOptions }: LoadRecord,
-  model: ExportedModel,
-): ModelWarning[] {
+export function findLoadWarnings(file: string, { declared }: LoadRecord, model: ExportedModel): ModelWarning[] {
   // A suite that was made by spreading another has not read the parts that it adds.
   for (const { protocol, properties, variants } of model.suites.values())
     void [protocol.definition, properties.map(({ kind }) => kind), variants.map((bug) => bug.protocol.definition)]
@@ -32,15 +28,8 @@ export function findLoadWarnings(
     const isOwn = isInModelFile(site) || model.values.has(each.value) || isNeverMentioned(site)
     return isOwn && !isSpare(each, site, declared) ? [{ each, site }] : []
   })
-  const options = ignoredOptions.flatMap(({ message, call }) => {
-    const site = findUserFrame(call)
-    return site === undefined ? [] : [makeWarning('unknown-option', message, site)]
-  })
   // Wording reads the declarations, which counts as a use, so it comes last.
-  return uniqueWarnings([
-    ...unused.map(({ each, site }) => makeWarning('unchecked', messageOf(each), site)),
-    ...options,
-  ])
+  return uniqueWarnings(unused.map(({ each, site }) => makeWarning('unchecked', messageOf(each), site)))
 }
 
 /** A frame of Faultline or of Node's module loader. Those of Immutable and of built-in methods may separate the user's own. */

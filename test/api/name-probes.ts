@@ -21,12 +21,6 @@ type Probes = Readonly<Record<string, readonly Probe[]>>
 
 const throws = (says: string, call: () => unknown): Probe => ({ call, outcome: 'error', says })
 /** `call` passes its argument as options. */
-const warns = (call: (options: object) => unknown): Probe => ({
-  call: () => call({ colour: 'red' }),
-  outcome: 'warning',
-  says: "unknown option 'colour' is ignored",
-})
-/** For the functions that have never accepted an unknown option. */
 const refuses = (call: (options: object) => unknown): Probe => throws('colour', () => call({ colour: 'red' }))
 
 /** Calls an export, or a member of an exported table, without types. */
@@ -57,7 +51,7 @@ const membersOf = (table: keyof typeof entries.checkers): string[] =>
 const propertyProbes = (name: string, ...args: unknown[]): Probe[] => [
   throws('(small)', () => checked(properties(name, 'p', ...args, { only: ['smal'] }))),
   throws('did you mean refuted?', () => properties(name, 'p', ...args, { refutd: {} })),
-  warns((options) => checked(properties(name, 'p', ...args, options))),
+  refuses((options) => checked(properties(name, 'p', ...args, options))),
 ]
 
 const COMMON: Probes = {
@@ -77,7 +71,7 @@ const COMMON: Probes = {
   ...each(['writtenOnce', 'neverDecreases'], (name) => [
     throws('(shop, bank)', () => checked(root('everyStep', 'p', properties(name, 'bnak', 'charges')))),
     throws('(charges)', () => checked(root('everyStep', 'p', properties(name, 'bank', 'chargs')))),
-    warns((options) => properties(name, 'bank', 'charges', options)),
+    refuses((options) => properties(name, 'bank', 'charges', options)),
   ]),
   finallyHolds: [
     ...propertyProbes('finallyHolds', yes),
@@ -97,7 +91,7 @@ const COMMON: Probes = {
     throws('did you mean crash?', () =>
       api('exhaust', root('suite', payments, [fine], { exhaustive: { tiny: { faults: { crsh: 1 } } } })),
     ),
-    warns((options) => api('check', root('suite', payments, [fine], options), { runs: 5 })),
+    refuses((options) => api('check', root('suite', payments, [fine], options), { runs: 5 })),
   ],
 }
 
@@ -112,7 +106,7 @@ const levelProbes = (call: (level: unknown, options?: object) => unknown): Probe
   throws('got undefined', () => call(undefined)),
   throws('between read-committed and', () => call('cursor stability')),
   throws('did you mean adya?', () => call('causal', { definition: 'adyaa' })),
-  warns((options) => call('causal', options)),
+  refuses((options) => call('causal', options)),
 ]
 
 const MATCHERS: Probes = {
@@ -125,7 +119,7 @@ const MATCHERS: Probes = {
 }
 
 const optionProbes = (name: string, wrong: object, meant: string): Probe[] => [
-  warns((options) => checkers(name, options)),
+  refuses((options) => checkers(name, options)),
   throws(`did you mean ${meant}?`, () => checkers(name, wrong)),
 ]
 
@@ -139,12 +133,12 @@ export const PROBES: Readonly<Record<string, Probes>> = {
     schedules: [
       ...systemProbes((options) => root('schedules', payments, options)),
       throws('did you mean uniform?', () => root('schedules', payments, { scheduler: 'unifrom' })),
-      warns((options) => root('schedules', payments, options)),
+      refuses((options) => root('schedules', payments, options)),
     ],
     runOf: [
       ...systemProbes((options) => root('runOf', payments, [], options)),
       throws('did you mean deliver?', () => root('runOf', payments, [{ type: 'delivr' }])),
-      warns((options) => root('runOf', payments, [], options)),
+      refuses((options) => root('runOf', payments, [], options)),
     ],
     vocabulary: [
       throws('(once, repeated)', () => word('protocol', { ...definition, network: { delivery: 'onec' } })),
@@ -152,7 +146,7 @@ export const PROBES: Readonly<Record<string, Probes>> = {
         checked(fine, word('protocol', { ...definition, faults: () => ({ crsh: 1 }) })),
       ),
       throws('did you mean receive?', () => word('role', { recieve: {} })),
-      warns((options) => checked(fine, word('protocol', { ...definition, ...options }))),
+      refuses((options) => checked(fine, word('protocol', { ...definition, ...options }))),
     ],
     vocabularyOf: [
       throws('(state, messages, timers)', () => root('vocabularyOf', payments, { mesages: {} })),
@@ -163,30 +157,30 @@ export const PROBES: Readonly<Record<string, Probes>> = {
     ...each(['readHistory', 'readTransactions'], (name) => [
       throws('did you mean csv?', () => histories(name, LINES, { format: 'cvs' })),
       throws('did you mean sequential?', () => histories(name, LINES, { ties: 'sequental' })),
-      warns((options) => histories(name, LINES, options)),
+      refuses((options) => histories(name, LINES, options)),
     ]),
     record: [
-      warns((options) => histories('record', {}, { to: yes, operations: {}, ...options })),
+      refuses((options) => histories('record', {}, { to: yes, operations: {}, ...options })),
       {
         call: () => histories('record', new Map(), { to: yes, operations: { gte: yes } }),
         outcome: 'warning',
         says: 'did you mean get?',
       },
     ],
-    writeEdn: [warns((options) => histories('writeEdn', [], options))],
+    writeEdn: [refuses((options) => histories('writeEdn', [], options))],
   },
   checkers: {
     ...MATCHERS,
     checkHistory: [
       ...levelProbes((...args) => checkers('checkHistory', WRITE_SKEW, ...args)),
-      warns((keys) => checkers('checkHistory', WRITE_SKEW, 'all', { keys })),
+      refuses((keys) => checkers('checkHistory', WRITE_SKEW, 'all', { keys })),
     ],
     isolation: levelProbes((...args) => checkers('isolation', ...args)),
     implies: [throws('did you mean causal?', () => checkers('implies', 'serializable', 'casual'))],
     impliesConsistency: [throws('did you mean causal?', () => checkers('impliesConsistency', 'sequential', 'casual'))],
     consistency: [throws('did you mean linearizable?', () => checkers('consistency', 'linearisable'))],
     explainIsolation: [
-      warns((naming) =>
+      refuses((naming) =>
         checkers('explainIsolation', checkers('checkHistory', WRITE_SKEW, 'serializable').evidence, naming),
       ),
     ],
@@ -195,7 +189,7 @@ export const PROBES: Readonly<Record<string, Probes>> = {
       throws('expected a list', () => checkers('sessionGuarantees', 'monotonic-reads')),
     ],
     worst: [throws('did you mean invalid?', () => checkers('worst', ['valid', 'invlaid']))],
-    specificationNamed: [warns((options) => checkers('specificationNamed', 'kv', options))],
+    specificationNamed: [refuses((options) => checkers('specificationNamed', 'kv', options))],
     ...each(['linearizable', 'sequential'], (name) => [
       throws('expected a specification', () => checkers(name, 'register')),
     ]),
@@ -208,7 +202,7 @@ export const PROBES: Readonly<Record<string, Probes>> = {
     ...each([...membersOf('deliveryCheckers'), ...membersOf('convergenceCheckers')], (name) =>
       /once|ordered|gaps/.test(name)
         ? optionProbes(name, { receivers: 'eahc' }, 'each')
-        : [warns((options) => checkers(name, options))],
+        : [refuses((options) => checkers(name, options))],
     ),
   },
   properties: {
@@ -227,7 +221,7 @@ export const PROBES: Readonly<Record<string, Probes>> = {
       throws('did you mean causal?', () =>
         properties('consistencyLattice', { small: { strongest: [], untested: ['casual'] } }),
       ),
-      warns((options) => properties('consistencyLattice', { small: { strongest: [], ...options } })),
+      refuses((options) => properties('consistencyLattice', { small: { strongest: [], ...options } })),
     ],
     machineSuite: [
       throws('(small)', () => properties('machineSuite', toggle, [root('always', 'p', yes, { only: ['smal'] })])),
@@ -236,13 +230,13 @@ export const PROBES: Readonly<Record<string, Probes>> = {
     propertiesOf: [throws('election safety', () => properties('propertiesOf', { name: 'raft' }, 'election safty'))],
     refines: [
       throws('(small)', () => checked(properties('refines', toggle, () => ({ on: false }), { config: 'smal' }))),
-      warns((options) => checked(properties('refines', toggle, () => ({ on: false }), options))),
+      refuses((options) => checked(properties('refines', toggle, () => ({ on: false }), options))),
     ],
   },
   machine: {
     MachineSystem: [
       throws('(small)', () => new (untyped(entries.machine.MachineSystem))(toggle, { config: 'smal' })),
-      warns((options) => new (untyped(entries.machine.MachineSystem))(toggle, options)),
+      refuses((options) => new (untyped(entries.machine.MachineSystem))(toggle, options)),
     ],
     variables: [
       throws('did you mean constraint?', () => machineWords.machine!({ ...machineDefinition, constriant: yes })),
@@ -270,7 +264,7 @@ export const PROBES: Readonly<Record<string, Probes>> = {
   },
   simulation: {
     ...each(['behavesSerially', 'retriesAreIdempotent', 'postgres', 'redis'], (name) => [
-      warns((options) => simulation(name, options)),
+      refuses((options) => simulation(name, options)),
     ]),
     distributedLock: [throws('did you mean leaseMs?', () => simulation('distributedLock', { name: 'l', leasMs: 1 }))],
     httpService: [refuses((options) => simulation('httpService', { entry: 'app.js', ...options }))],
@@ -287,7 +281,7 @@ export const PROBES: Readonly<Record<string, Probes>> = {
       throws('did you mean combine?', () => implementation('replicated', { ...replicatedType, combnie: yes })),
       throws('did you mean causal?', () => implementation('replicated', { ...replicatedType, delivery: 'casual' })),
     ],
-    jsonLines: [warns((options) => implementation('jsonLines', 'node', [], options))],
+    jsonLines: [refuses((options) => implementation('jsonLines', 'node', [], options))],
   },
   vitest: {
     ...MATCHERS,

@@ -1,7 +1,6 @@
-/** Every public function rejects an unknown name with the nearest known one, and reports an unknown option. */
+/** Every public function rejects an unknown name with the nearest known one, and refuses an unknown option. */
 import { readFileSync } from 'node:fs'
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import { setLoadListener } from '../../kernel/base/index.js'
 import { NAMELESS, PROBES, type Probe } from './name-probes.js'
 import { entries, WRITE_SKEW } from './name-subjects.js'
 
@@ -17,12 +16,12 @@ const functionsOf = (module: object): string[] =>
     return isTable ? members.map(([key]) => `${name}.${key}`) : []
   })
 
-afterEach(() => setLoadListener(undefined))
+afterEach(() => vi.restoreAllMocks())
 
 /** Returns what a call reports: its error, the warnings that it emits, and those in its result. */
 async function complaintsOf(call: () => unknown): Promise<{ error?: Error; warnings: string[] }> {
   const warnings: string[] = []
-  setLoadListener({ declared: () => {}, warned: (message) => warnings.push(message) })
+  vi.spyOn(process, 'emitWarning').mockImplementation((message) => void warnings.push(String(message)))
   try {
     const result = (await call()) as { warnings?: { message: string }[] } | undefined
     return { warnings: [...warnings, ...(result?.warnings ?? []).map(({ message }) => message)] }
@@ -88,12 +87,8 @@ test('the defaults of a history, and the options of another specification, cause
   expect(await complaintsOf(call)).toEqual({ warnings: [] })
 })
 
-test('outside a model file, the process emits each warning once', () => {
-  const emitWarning = vi.spyOn(process, 'emitWarning').mockImplementation(() => {})
-  for (const _ of [1, 2]) checkers.checkHistory(WRITE_SKEW, 'causal', { definitoin: 'adya' } as never)
-  const calls = [...emitWarning.mock.calls]
-  emitWarning.mockRestore()
-  expect(calls).toEqual([
-    ["checkHistory: unknown option 'definitoin' is ignored; did you mean definition?", 'FaultlineWarning'],
-  ])
+test('a misspelt option of a checker is refused, with the nearest name', () => {
+  expect(() => checkers.checkHistory(WRITE_SKEW, 'causal', { definitoin: 'adya' } as never)).toThrow(
+    "checkHistory: unknown option 'definitoin'; did you mean definition?",
+  )
 })

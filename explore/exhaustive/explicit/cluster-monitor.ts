@@ -227,7 +227,9 @@ export class ClusterMonitor extends PropertyMonitor<AnyProperty> {
   }
 
   protected thrown(property: AnyProperty): string | undefined {
-    return isReachability(property) || isStepProperty(property) ? undefined : this.judge.thrown(property, this.model.state())
+    return isReachability(property) || isStepProperty(property)
+      ? undefined
+      : this.judge.thrown(property, this.model.state())
   }
 
   protected impure(): ModelError {

@@ -4,15 +4,13 @@
  */
 
 import { isImmutable, isRecord } from 'immutable'
-import { isCrashStop, OBSERVED_TYPES, STOPPING_FAULTS } from '../../../kernel/base/events/index.js'
+import { isCrashStop, STOPPING_FAULTS } from '../../../kernel/base/events/index.js'
 import { getOrInsert } from '../../../kernel/base/index.js'
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import {
-  type CollectionKind,
   type DiagnosticReport,
   Diagnostics,
   declarationOf,
-  findComparedCollections,
   findDiscardedResults,
   findKeyInCall,
   findKeyInFile,
@@ -32,7 +30,7 @@ import { findPropertyVariables } from '../../../kernel/user-code/source/index.js
 import type { Gettable } from '../../../kernel/value/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { ConstantWatchDetector } from './constant-watch.js'
-import { MisspeltTextDetector } from './misspelt-text.js'
+import { KERNEL_TEXTS, MisspeltTextDetector } from './misspelt-text.js'
 
 type CheckedProperty = Pick<AnyProperty, 'name' | 'kind'>
 
@@ -83,7 +81,9 @@ class Diagnoser {
     for (const warning of declarations.flatMap(({ warnings }) => warnings)) this.#found.warn(warning)
     const files = [...new Set(locations.map(({ file }) => file))].map(loadSource)
     for (const { warning } of files) if (warning !== undefined) this.#found.warn(warning)
-    this.#texts = new MisspeltTextDetector(files, this.#found)
+    // Real code has strings that no scan of the states sees, such as the keys of its disk.
+    const isRealCode = system instanceof System && system.cluster.protocol.definition.runtime !== undefined
+    this.#texts = new MisspeltTextDetector(files, isRealCode ? [] : properties, this.#found)
     if (this.#texts.hasCandidates) this.#texts.add(settingsOf(system))
     if (system instanceof System) this.#checkRestart(system)
     if (system instanceof System && this.#machine === undefined) for (const file of files) this.#lint(system, file)
@@ -212,15 +212,9 @@ class Diagnoser {
     }
   }
 
-  #lintMachine({ layout, actions }: MachineSystem, file: SourceFile): void {
-    const collections = new Map<string, CollectionKind>()
-    for (const { name, kind, sets } of layout.variables) {
-      if (kind === 'subset-of') collections.set(name, 'set')
-      if (kind === 'each') collections.set(name, sets ? 'function of sets' : 'function')
-    }
+  #lintMachine({ actions }: MachineSystem, file: SourceFile): void {
     const steps = new Map(actions.map(({ action, step }) => [action, step]))
-    for (const warning of [...findComparedCollections(file, collections), ...findSharedState(file, steps)])
-      this.#found.warn(warning)
+    for (const warning of findSharedState(file, steps)) this.#found.warn(warning)
   }
 
   #checkRestart({ cluster: { protocol, budgets, config } }: System): void {
@@ -234,9 +228,6 @@ class Diagnoser {
     if (location !== undefined) this.#found.warn(makeWarning('no-restart', message, location))
   }
 }
-
-/** Strings that the kernel shows to properties and observers. */
-const KERNEL_TEXTS = ['ok', 'fail', 'info', ...OBSERVED_TYPES, 'send', 'sync']
 
 /** Returns every declared setting, since code may test for a value of another configuration. */
 function settingsOf(system: System | MachineSystem): Json {

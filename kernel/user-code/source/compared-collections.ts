@@ -1,89 +1,162 @@
-/** Finds the sets and functions of a machine that are compared by identity. An operator leaves no trace at run time, so this reads the source. */
-import { type ModelWarning, makeWarning } from '../diagnostics.js'
-import { bindingOf, initialValueOf, referencesTo } from './bindings.js'
-import type { SourceFile } from './file.js'
-import { calleeNameOf, comparandOf, isFunction, keyName, type SyntaxNode } from './tree.js'
+/**
+ * Finds the sets and functions of a machine that are compared by identity. An operator leaves no trace at run time, so this reads
+ * the source. A finding prevents a pass, so a value counts only if it can be traced to a variable of the machine.
+ */
+import { bindingOf, initialValueOf } from './bindings.js'
+import type { LocatedSlip } from './property-lint.js'
+import {
+  calleeNameOf,
+  closest,
+  comparandOf,
+  isFunction,
+  keyName,
+  nodesWithin,
+  returnedBy,
+  type SyntaxNode,
+} from './tree.js'
+import { callsOf, type UsedCode } from './used-code.js'
 
 export type CollectionKind = 'set' | 'function' | 'function of sets'
 
 type Variables = ReadonlyMap<string | undefined, CollectionKind>
 
-export function findComparedCollections(source: SourceFile, variables: Variables): ModelWarning[] {
+/** `state` is the object of all variables, which actions and predicates receive. */
+type ValueKind = CollectionKind | 'state'
+
+/** The options and functions whose callbacks get a configuration or some other value, and not the state. */
+const TAKES_NO_STATE = /^(variables|init|actions|constraint|symmetric|only|refuted|expectation|forEach|forSome)$/
+const TAKES_STATE = /^(always|sometimes|eventually(Always)?|leadsTo|everyStep|refines|since)$/
+
+export function findComparedCollections(code: UsedCode, variables: Variables): LocatedSlip[] {
   if (variables.size === 0) return []
-  return source.nodes.flatMap((node) => {
-    const operator = operatorOn(node) ?? collectionAround(node) ?? foreignMethod(node, variables)
-    const kind = operator && kindOf(node, variables, new Set())
-    if (!kind) return []
+  const finder = new ComparisonFinder(code, variables)
+  return code.nodes.flatMap((node) => {
+    const operator = finder.identityTestOf(node)
+    const kind = operator && finder.kindOf(node)
+    if (!kind || kind === 'state') return []
     const [what, fix] =
       kind === 'set' ? ['set', 'a.equals(b) on the set of the machine'] : ['function', 'their values, key by key']
-    const message = `${operator} compares a ${what} by identity, not by its contents; use ${fix}`
-    return makeWarning('compared-by-identity', message, source.locate(node.parent))
+    const problem = `${operator} compares a ${what} by identity, not by its contents`
+    return { problem, advice: `use ${fix}`, location: code.chain.locate(node.parent) }
   })
 }
 
-/** A comparison with `undefined` or a literal is not about contents. */
-function operatorOn(node: SyntaxNode): string | undefined {
-  const other = comparandOf(node)
-  if (other !== undefined)
-    return other.type === 'Literal' || other.name === 'undefined' ? undefined : node.parent.operator
-  const callee = node.role === 'CallExpression.arguments' ? calleeNameOf(node.parent) : ''
-  return /^(is|includes|indexOf|lastIndexOf)$/.test(callee) ? `${callee}(…)` : undefined
-}
+class ComparisonFinder {
+  /** The declarations that are being followed, since a helper may be recursive. */
+  readonly #open = new Set<SyntaxNode>()
 
-/** Names the constructor, if the node becomes an element of a `Set`, as in `new Set([a, b])` or `Set(keys.map((key) => a))`. */
-function collectionAround(node: SyntaxNode): string | undefined {
-  const isMapped = node.role === 'ArrowFunctionExpression.body' && calleeNameOf(node.parent.parent) === 'map'
-  const list = isMapped ? node.parent.parent : node.role === 'ArrayExpression.elements' ? node.parent : undefined
-  const callee = list?.role.endsWith('.arguments') ? list.parent.callee : undefined
-  return /Set\d*$/.test(callee?.name ?? keyName(callee) ?? '') ? 'a Set' : undefined
-}
+  constructor(
+    private readonly code: UsedCode,
+    private readonly variables: Variables,
+  ) {}
 
-/** Other collections do not know a machine's sets, so their `equals` and `has` are false for an equal one. */
-function foreignMethod(node: SyntaxNode, variables: Variables): string | undefined {
-  const method = node.role === 'CallExpression.arguments' && calleeNameOf(node.parent)
-  if (method !== 'equals' && method !== 'has') return undefined
-  const { object } = node.parent.callee!
-  const isForeign = /Set|Map|List|^of$/.test(calleeNameOf(initialValueOf(bindingOf(object)) ?? object))
-  return isForeign && kindOf(object, variables, new Set()) === undefined
-    ? `another collection's ${method}(…)`
-    : undefined
-}
+  /** Names the operator, method or collection that uses the identity of `node`, if one does. */
+  identityTestOf(node: SyntaxNode): string | undefined {
+    const other = comparandOf(node)
+    if (other === undefined) return this.#functionTaking(node) ?? this.#collectionAround(node)
+    // A comparison with `undefined` or a literal is not about contents.
+    if (other.type === 'Literal' || other.name === 'undefined') return undefined
+    return this.#comparesContentsToo(node.parent) ? undefined : node.parent.operator
+  }
 
-/** `seen` has the declarations that have been followed, since a helper may be recursive. */
-function kindOf(node: SyntaxNode | undefined, variables: Variables, seen: Set<SyntaxNode>): CollectionKind | undefined {
-  const follow = (other: SyntaxNode | undefined): CollectionKind | undefined => kindOf(other, variables, seen)
-  if (node?.type === 'MemberExpression') return isConfig(node.object) ? undefined : variables.get(keyName(node))
-  if (node?.type === 'ConditionalExpression')
-    return follow(node.consequent as SyntaxNode) ?? follow(node.alternate as SyntaxNode)
-  if (node?.type === 'CallExpression') {
-    const helper = initialValueOf(bindingOf(node.callee))
-    if (helper !== undefined && !seen.has(helper) && seen.add(helper)) return follow(helper.body as SyntaxNode)
-    const [receiver, method] = [follow(node.callee!.object), calleeNameOf(node)]
+  kindOf(node: SyntaxNode | undefined): ValueKind | undefined {
+    switch (node?.type) {
+      case 'MemberExpression':
+        return this.kindOf(node.object) === 'state' ? this.variables.get(keyName(node)) : undefined
+      case 'ConditionalExpression':
+        return this.#kindAmong([node.consequent, node.alternate] as SyntaxNode[])
+      case 'CallExpression':
+        return this.#kindOfResult(node)
+      default: {
+        const binding = bindingOf(node)
+        return binding && this.#following(binding, () => this.#kindGivenTo(binding))
+      }
+    }
+  }
+
+  /** A shortcut, as in `a === b || a.equals(b)`, changes no result. */
+  #comparesContentsToo(comparison: SyntaxNode): boolean {
+    const { chain } = this.code
+    const operands = [comparison.left!, comparison.right!].map((each) => chain.textOf(each))
+    const mentionsBoth = (nodes: readonly (SyntaxNode | undefined)[]): boolean =>
+      operands.every((operand) => nodes.some((each) => each !== undefined && chain.textOf(each) === operand))
+    const isEquals = (node: SyntaxNode): boolean =>
+      calleeNameOf(node) === 'equals' && mentionsBoth([node.callee!.object, node.arguments![0]])
+    if (nodesWithin(closest(comparison, isFunction)).some(isEquals)) return true
+    const { role, parent, operator } = comparison
+    if (role !== 'LogicalExpression.left' || parent.operator !== (operator!.startsWith('!') ? '&&' : '||')) return false
+    const rest = nodesWithin(parent.right!)
+    return rest.some((node) => /^(every|some)$/.test(calleeNameOf(node))) && mentionsBoth(rest)
+  }
+
+  #functionTaking(node: SyntaxNode): string | undefined {
+    const call = node.parent
+    if (node.role !== 'CallExpression.arguments') return undefined
+    const [name, { object }] = [calleeNameOf(call), call.callee!]
+    if (!/^(is|includes|indexOf|lastIndexOf|equals|has)$/.test(name) || this.#helpersOf(call).length > 0)
+      return undefined
+    if (name === 'is') return 'is(…)'
+    // A function of a package, as in `_.includes(votes, voter)`, takes the collection first.
+    if (object === undefined || call.arguments!.length > 1) return undefined
+    if (name !== 'equals' && name !== 'has') return `${name}(…)`
+    // Other collections do not know a machine's sets, so their `equals` and `has` are false for an equal one.
+    const origin = initialValueOf(bindingOf(object)) ?? object
+    const isForeign = /Set|Map|List|^of$/.test(calleeNameOf(origin)) && this.#helpersOf(origin).length === 0
+    return isForeign ? `another collection's ${name}(…)` : undefined
+  }
+
+  /** Names the constructor, if the node becomes an element of a `Set`, as in `new Set([a, b])` or `Set(keys.map((key) => a))`. */
+  #collectionAround(node: SyntaxNode): string | undefined {
+    const isMapped = node.role === 'ArrowFunctionExpression.body' && calleeNameOf(node.parent.parent) === 'map'
+    const list = isMapped ? node.parent.parent : node.role === 'ArrayExpression.elements' ? node.parent : undefined
+    if (!list?.role.endsWith('.arguments')) return undefined
+    return /Set\d*$/.test(calleeNameOf(list.parent)) && this.#helpersOf(list.parent).length === 0 ? 'a Set' : undefined
+  }
+
+  #helpersOf(call: SyntaxNode): SyntaxNode[] {
+    return this.code.chain.definitionsOf(call.callee!).filter(isFunction)
+  }
+
+  #kindOfResult(call: SyntaxNode): ValueKind | undefined {
+    const [helper] = this.#helpersOf(call)
+    if (helper !== undefined) return this.#following(helper, () => this.#kindAmong(returnedBy(helper)))
+    const [receiver, method] = [this.kindOf(call.callee!.object), calleeNameOf(call)]
     if (method === 'get') return receiver === 'function of sets' ? 'set' : undefined
     return /^(add|delete|set)$/.test(method) ? receiver : undefined
   }
-  const binding = bindingOf(node)
-  if (binding === undefined || seen.has(binding)) return undefined
-  seen.add(binding)
-  if (binding.role === 'Property.value')
-    return isConfigPattern(binding.parent.parent) ? undefined : variables.get(keyName(binding.parent))
-  return [initialValueOf(binding), ...argumentsFor(binding)].map(follow).find((kind) => kind !== undefined)
+
+  /** The kind of what a declared name, or a pattern of names, is given. */
+  #kindGivenTo(pattern: SyntaxNode): ValueKind | undefined {
+    const { role, parent } = pattern
+    if (role === 'Property.value')
+      return this.#kindGivenTo(parent.parent) === 'state' ? this.variables.get(keyName(parent)) : undefined
+    if (!role.endsWith('.params')) return this.kindOf(initialValueOf(pattern))
+    const index = parent.params!.indexOf(pattern)
+    const calls = callsOf(this.code, parent)
+    if (calls.length > 0) return this.#kindAmong(calls.map((call) => call.arguments![index]))
+    const { chain, nodes } = this.code
+    const mentions = nodes.filter((node) => node.type === 'Identifier' && chain.definitionsOf(node).includes(parent))
+    const passed = [parent, ...mentions].filter((each) => /\.(arguments|value)$/.test(each.role))
+    const statesMax = calleeNameOf(chain.call) === 'everyStep' ? 2 : 1
+    // What no code calls is called by Faultline, unless it is passed to a method, such as `every`.
+    return index < statesMax && passed.every(mayGetState) ? 'state' : undefined
+  }
+
+  #kindAmong(nodes: readonly (SyntaxNode | undefined)[]): ValueKind | undefined {
+    return nodes.map((node) => this.kindOf(node)).find((kind) => kind !== undefined)
+  }
+
+  #following(declaration: SyntaxNode, find: () => ValueKind | undefined): ValueKind | undefined {
+    if (this.#open.has(declaration)) return undefined
+    this.#open.add(declaration)
+    const kind = find()
+    this.#open.delete(declaration)
+    return kind
+  }
 }
 
-/** A field of the configuration may have the name of a variable, as the number of `voters` and their set do. */
-const isConfig = (node: SyntaxNode | undefined): boolean => (node?.name ?? keyName(node)) === 'config'
-
-function isConfigPattern({ parent }: SyntaxNode): boolean {
-  if (!isFunction(parent)) return isConfig(parent.init ?? parent)
-  return /^(variables|init|actions|constraint|symmetric|only|refuted|expectation)$/.test(
-    keyName(parent.parent) ?? calleeNameOf(parent.parent),
-  )
-}
-
-/** The values that the calls of a named function pass for one of its parameters. */
-function argumentsFor(parameter: SyntaxNode): (SyntaxNode | undefined)[] {
-  const { parent: callee } = parameter
-  const name = isFunction(callee) ? (callee.id ?? callee.parent.id) : undefined
-  const calls = name ? referencesTo(name).filter(({ role }) => role === 'CallExpression.callee') : []
-  return calls.map(({ parent }) => parent.arguments![callee.params!.indexOf(parameter)])
+/** Whether a function that is passed in this place, as an argument or an option, may be called with the state. */
+function mayGetState({ parent }: SyntaxNode): boolean {
+  const name = keyName(parent) ?? calleeNameOf(parent)
+  return parent.callee?.object === undefined ? !TAKES_NO_STATE.test(name) : TAKES_STATE.test(name)
 }

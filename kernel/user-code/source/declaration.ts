@@ -3,7 +3,7 @@
 import { describeValue } from '../../base/describe.js'
 import type { SourceLocation } from '../../base/errors.js'
 import { ModelError } from '../../base/errors.js'
-import { findTypo, suggestName } from '../../base/nearest.js'
+import { findTypo, unknownOptionText } from '../../base/nearest.js'
 import { type ModelWarning, makeWarning, type WarningCode } from '../diagnostics.js'
 import {
   type Callee,
@@ -48,7 +48,7 @@ export class Declaration {
     return [...(this.#base?.warnings ?? []), ...this.#warnings]
   }
 
-  /** Throws `ModelError` for a misspelt option or a non-object. Any other unknown key may be the user's own, and is a warning. */
+  /** Throws `ModelError` for a non-object, or for an unknown option in the user's code: ignoring one would check something else. */
   checkOptions(location: string, given: unknown, known: readonly string[]): this {
     if (!given) return this
     // Anything else would be read as an object without options.
@@ -60,16 +60,10 @@ export class Declaration {
     for (const key of Object.keys(given)) {
       if (known.includes(key)) continue
       const call = this.location
+      // Faultline's own declarations may spread further fields into their options.
+      if (call === undefined && findTypo(key, known) === undefined) continue
       const keyLocation = call && (findKeyInCall(call, key) ?? findKeyInFile(call.file, key) ?? call)
-      const suggestion = findTypo(key, known)
-      if (suggestion !== undefined)
-        throw new ModelError(
-          location,
-          `unknown option '${key}'; did you mean ${suggestion}?${locationSuffix(keyLocation)}`,
-        )
-      const message = `${location}: unknown option '${key}' is ignored; ${suggestName(key, known)}`
-      if (keyLocation !== undefined && !this.#warnings.some((known) => known.message === message))
-        this.#warnings.push(makeWarning('unknown-option', message, keyLocation))
+      throw new ModelError(location, unknownOptionText(key, known) + locationSuffix(keyLocation))
     }
     return this
   }

@@ -28,6 +28,17 @@ export function importedSourceOf(importer: SourceFile, declaration: SyntaxNode):
   return getOrInsert(imported, declaration, load) ?? undefined
 }
 
+/** Returns the files, and all that they import or export from by relative paths. */
+export function withImportedFiles(roots: readonly SourceFile[]): Set<SourceFile> {
+  const files = new Set(roots)
+  for (const file of files)
+    for (const statement of file.nodes[0]?.childNodes ?? []) {
+      const other = statement.source && importedSourceOf(file, statement)
+      if (other) files.add(other)
+    }
+  return files
+}
+
 export interface Export {
   readonly source: SourceFile
   /** The identifier or the expression that is exported. */

@@ -72,7 +72,7 @@ interface Slip {
   readonly advice: string
 }
 
-type LocatedSlip = Slip & { readonly location: SourceLocation }
+export type LocatedSlip = Slip & { readonly location: SourceLocation }
 
 /** Finds the tests whose outcome is fixed, or cannot reach the property's answer. */
 export function findConstantTests(

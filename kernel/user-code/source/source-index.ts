@@ -7,7 +7,7 @@
 import type { ModelWarning } from '../diagnostics.js'
 import { isToolSource, packageFolder } from '../location.js'
 import { isAssignee, referencesTo } from './bindings.js'
-import { loadSource } from './file.js'
+import { loadSource, type SourceFile } from './file.js'
 import { findModuleFile, resolvePath } from './imports.js'
 import { calleeNameOf, keyName, type SyntaxNode, stringOf } from './tree.js'
 
@@ -38,6 +38,11 @@ export class SourceIndex {
   /** Indexes `roots`, and the files that they import or name, such as the programs of a simulation. */
   constructor(roots: readonly string[]) {
     for (const root of roots) if (!this.#addModule(root)) this.isPartial = true
+  }
+
+  /** The files that were indexed. */
+  get sources(): SourceFile[] {
+    return [...this.#files].map(loadSource)
   }
 
   /** Returns false if `path` resolves to no readable file. */

@@ -5,9 +5,12 @@
  *
  * The phases keep their results in `evidence.direct`. `startDirectRuns` opens the check, and removes the
  * properties that a search would misjudge from the target. `finishDirectRuns` reads the verdicts after the searches, to
- * decide how many more steps they deserve. `addDirectDoubts` then adds the doubts to the ledger.
+ * decide how many more steps they deserve. `addDirectDoubts` then adds the doubts to the ledger, together with those of
+ * the guards, such as a misspelt string in a predicate.
  */
 import type { DirectReport } from '../../../explore/analyses/direct/index.js'
+import type { LedgerFact } from '../../../explore/verdicts/ledger/index.js'
+import { standingSuspicions } from '../../../kernel/guards/index.js'
 import { PHASE_BUDGETS } from '../budgets.js'
 import type { SharedPhase, SharedState } from '../check-state.js'
 import { interruptedReport, isMisjudged, needsDirectRuns, runDirectly, withoutMisjudged } from '../direct-runs.js'
@@ -81,6 +84,7 @@ async function extendDirectRuns(state: SharedState, steps: number): Promise<void
 }
 
 const mergeReports = (earlier: DirectReport | undefined, later: DirectReport): DirectReport => ({
+  ...earlier,
   ...later,
   doubts: [...(earlier?.doubts ?? []), ...later.doubts],
   divergent: [...(earlier?.divergent ?? []), ...later.divergent],
@@ -94,11 +98,29 @@ const mergeReports = (earlier: DirectReport | undefined, later: DirectReport): D
  */
 export const addDirectDoubts: SharedPhase = {
   isMandatory: true,
-  run({ inputs, evidence, ledger }) {
-    for (const { property, gap } of evidence.direct?.doubts ?? []) ledger.add({ type: 'undecided', property, gap })
+  run(state) {
+    const { inputs, evidence, ledger } = state
     const { checked, direct } = evidence
+    ledger.add(...factsOfSuspicions(state))
+    for (const { property, gap } of direct?.doubts ?? []) ledger.add({ type: 'undecided', property, gap })
+    // Any other reason for `unknown` would remain once the fairness is stated, so it is reported first.
+    const passes = state.verdicts().flatMap(({ name, verdict }) => (verdict === 'valid' ? name : []))
+    for (const { property, gap } of direct?.unstatedFairness ?? [])
+      if (passes.includes(property)) ledger.add({ type: 'undecided', property, gap })
     evidence.checked = allProperties(inputs.target).filter(
       (each) => checked.includes(each) || isMisjudged(direct, each),
     )
   },
+}
+
+/** Only the target's own work can clear a suspicion, so that no verdict depends on which other configurations are checked. */
+function factsOfSuspicions(state: SharedState): LedgerFact[] {
+  const { diagnostics, searched, laterSearches = [] } = state.outcome()
+  const later = laterSearches.map(({ facts }) => ({ suspicions: [], facts }))
+  return standingSuspicions([diagnostics, searched?.requested.diagnostics, ...later]).flatMap(
+    ({ property, warning }) => {
+      const gap = { cause: 'undecided', reason: `${warning.message} (${warning.file}:${warning.line})` } as const
+      return property === undefined ? [] : { type: 'undecided', property, gap }
+    },
+  )
 }

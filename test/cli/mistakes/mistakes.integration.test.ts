@@ -166,7 +166,6 @@ describe.each(['check', 'exhaust'])('%s', (command) => {
     ],
     ['never-applies', 'only', protocolWith({ options: '{ only: ({ seats }) => seats > 1 }' })],
     ['no-restart', 'crash', protocolWith({ entry: 'faults: { crash: 1 },' })],
-    ['unknown-option', 'author', protocolWith({ entry: "author: 'me'," })],
     ['environment', 'NO_SUCH', protocolWith({ step: 'if (process.env.NO_SUCH_VARIABLE) return next(state)' })],
     [
       'throwing-predicate',
@@ -188,7 +187,7 @@ describe.each(['check', 'exhaust'])('%s', (command) => {
     ],
   ])('warns: %s (%#)', async (code, text, source) => {
     const result = await run(source, command, '--json')
-    expect(result.code, result.stderr).toBe(0)
+    expect(result.code, result.stderr).toBe(code === 'misspelt-text' ? 2 : 0)
     const { warnings } = JSON.parse(result.stdout) as { warnings: ModelWarning[] }
     expect(warnings).toMatchObject([{ code, file: files.get(source), line: lineOf(source, text) }])
   })

@@ -161,11 +161,6 @@ describe('a warning names', () => {
       "const s = suite(safe, [atMost(1)], { variants: [{ variant: variant(safe, 'mine', patch), caughtBy: 'bounded' }] })",
       'model.ts:3: the suite of payments is not exported',
     ],
-    [
-      'an unknown option of a checker',
-      "import { register } from 'faultline/checkers'\nregister({ inital: 0 })",
-      "model.ts:4: register: unknown option 'inital' is ignored; did you mean initial?",
-    ],
   ])('%s', async (_, text, warning, files) => {
     expect(await warningsOf(project(`${BASE}\n${text}`, files))).toEqual([expect.stringContaining(warning)])
   })
@@ -179,6 +174,13 @@ describe('a warning names', () => {
       expect(stdout.match(/warning: .*\.ts:3: the suite of payments\/eager is not exported/g)).toHaveLength(1)
     },
   )
+
+  test('no unknown option of a checker, which is an error', async () => {
+    const cwd = project(`${BASE}\nimport { register } from 'faultline/checkers'\nregister({ inital: 0 })`)
+    const { code, stderr } = await quickly('check model.ts', { cwd })
+    expect(stderr).toMatch(/register: unknown option 'inital'; did you mean initial\?.*model\.ts:4/s)
+    expect(code).toBe(254)
+  })
 
   test('it with --vary', async () => {
     const cwd = project(`${BASE}\nconst proposal = suite(eager, [once])`)

@@ -1,0 +1,32 @@
+/** The code on which the answer of a property, or the behaviour of a model, depends. It includes helpers in imported files. */
+import { CallChain, type CallSite } from './call-chain.js'
+import { predicatesOf } from './property-lint.js'
+import { calleeNameOf, closest, nodesWithin, type SyntaxNode } from './tree.js'
+
+export interface UsedCode {
+  readonly chain: CallChain
+  readonly nodes: readonly SyntaxNode[]
+}
+
+/** If the source does not show which functions are the property's predicates, any code of its file may be. */
+export function usedByProperty(name: string, site: CallSite | undefined): UsedCode {
+  const chain = new CallChain(site, name, true)
+  // The machine of a refinement is an argument too, but has variables of its own.
+  const predicates = predicatesOf(chain).filter((each) => calleeNameOf(each) !== 'machine')
+  const file = chain.call === undefined ? [] : [closest(chain.call, () => false)]
+  return { chain, nodes: chain.codeFrom(predicates.length > 0 ? predicates : file) }
+}
+
+/** Everything that the declaration of a machine, a protocol or a role mentions, such as a table of actions. */
+export function usedByModel(site: CallSite | undefined): UsedCode {
+  const chain = new CallChain(site, '', true)
+  const nodes = new Set(chain.call?.arguments?.flatMap((root) => nodesWithin(root)))
+  for (const node of nodes)
+    for (const value of chain.definitionsOf(node))
+      if (!nodes.has(value) && value.type !== 'Program') for (const inner of nodesWithin(value)) nodes.add(inner)
+  return { chain, nodes: [...nodes] }
+}
+
+/** The calls of a function within some code. */
+export const callsOf = ({ chain, nodes }: UsedCode, callee: SyntaxNode): SyntaxNode[] =>
+  nodes.filter((node) => node.callee !== undefined && chain.definitionsOf(node.callee).includes(callee))
