@@ -10,7 +10,10 @@ import { quantified, type SubjectPredicate } from './subjects.js'
 export { isLiveness } from '../../kernel/base/property-kinds/index.js'
 
 export interface LivenessOptions<View> extends PropertyOptions<View> {
-  /** Replaces the default: `weak` for `deliver`, `timeout`, `invoke` and `tick`; in a machine, for all actions. */
+  /**
+   * Replaces the default: `weak` for `deliver`, `timeout`, `invoke` and `tick`. In a machine, it names actions, and the property
+   * cannot pass without it.
+   */
   readonly fairness?: Fairness
   /** Default: the whole state, except the remaining timeout budget. */
   readonly view?: RelativeView<View>

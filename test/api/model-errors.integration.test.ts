@@ -110,7 +110,8 @@ describe('a machine', () => {
   })
 
   test('liveness and invariants are judged under a constraint', async () => {
-    const target = machineSuite(counter('none'), [trivial, eventually<View>('ends', ({ n }) => n === 2)])
+    const ends = eventually<View>('ends', ({ n }) => n === 2, { fairness: { weak: ['Count'] } })
+    const target = machineSuite(counter('none'), [trivial, ends])
     expect((await exhaust(target)).properties).toMatchObject([{ verdict: 'valid' }, { verdict: 'valid' }])
   })
 

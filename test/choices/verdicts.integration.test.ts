@@ -37,7 +37,7 @@ describe('an action that is too wide to search', () => {
     const { properties, search } = await checked(hopeless(HUGE), [
       sometimes('guessed', isGuessed),
       script('guess', [{ action: 'Guess' }]),
-      eventually('guessed in the end', isGuessed),
+      eventually('guessed in the end', isGuessed, { fairness: { weak: ['Start', 'Guess'] } }),
     ])
     expect(properties.map(({ verdict }) => verdict)).toEqual(['unknown', 'unknown', 'unknown'])
     expect(properties.find(({ name }) => name === 'guess')!.reason).toContain('Guess has too many outcomes')
@@ -89,7 +89,7 @@ describe('an action whose options can be listed', () => {
   })
 
   test('is enabled if one of them does', async () => {
-    const properties = [script<Pair>('guess', [{ action: 'Guess' }]), eventually('guessed', isGuessed)]
+    const properties = [script<Pair>('guess', [{ action: 'Guess' }]), eventually('guessed', isGuessed, { fairness: { weak: ['Guess'] } })]
     const { properties: found } = await checked(guessing(1_000), properties)
     expect(found.map(({ verdict }) => verdict)).toEqual(['valid', 'valid'])
   })
@@ -97,7 +97,7 @@ describe('an action whose options can be listed', () => {
 
 test('liveness does not pass on the outcomes of a wide action that runs happened to draw', async () => {
   const paying: PairActions = { Pay: ({ x }) => x === 0 && { x: choose('amount', between(1, HUGE)) === 777 ? 2 : 1 } }
-  const { properties } = await checked(paying, [eventually('paid', ({ x }) => x === 1)])
+  const { properties } = await checked(paying, [eventually('paid', ({ x }) => x === 1, { fairness: { weak: ['Pay'] } })])
   expect(properties[0]).toMatchObject({ verdict: 'unknown', reason: expect.stringContaining('before it chooses') })
 })
 

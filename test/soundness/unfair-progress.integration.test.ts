@@ -73,12 +73,12 @@ const actions = () => ({
   Finish: ({ tries, done }) => !done && ${mayFinish} && { done: true },
 })
 const counter = machine({ name: 'counter', configs: { only: {} }, init: () => ({ tries: 0, done: false }), actions })
-export const retries = machineSuite(counter, [eventually('done', ({ done }) => done)])
+export const retries = machineSuite(counter, [eventually('done', ({ done }) => done, { fairness: { weak: ['Retry', 'Finish'] } })])
 `
 
 test('a machine that is stuck while it counts does not pass', async () => {
   expect(await verdictOf(counterWith('tries === 0'), ' --states 200')).toEqual(['unknown', 'no progress'])
   expect((await verdictOf(counterWith('true'), ' --states 200'))[0]).toBe('valid')
-  const unfair = counterWith('true').replace('=> done)', "=> done, { fairness: { weak: ['Retry'] } })")
+  const unfair = counterWith('true').replace("['Retry', 'Finish']", "['Retry']")
   expect(await verdictOf(unfair, ' --states 200')).toEqual(['unknown', 'no progress'])
 })

@@ -135,21 +135,22 @@ test('a quick check goes on while an operation has only failed, which would make
 
 describe('a property of a machine that counts', () => {
   const counting: PairActions = { Count: ({ x }) => ({ x: x + 1 }) }
+  const fairness = { weak: ['Count'] }
   const isOdd = ({ x }: Pair): boolean => x % 2 === 1
   const isEven = ({ x }: Pair): boolean => x % 2 === 0
   const verdictOf = async (...given: Parameters<typeof pairSuite>) =>
     (await check(pairSuite(...given), BRIEF)).targets[0]!.properties[0]!
 
   test('passes up to the limit if a behaviour has tested it', async () => {
-    expect(await verdictOf(counting, [leadsTo('even again', isOdd, isEven)])).toMatchObject({ verdict: 'valid' })
+    expect(await verdictOf(counting, [leadsTo('even again', isOdd, isEven, { fairness })])).toMatchObject({ verdict: 'valid' })
   })
 
   test('does not pass on runs that never trigger it', async () => {
-    expect((await verdictOf(counting, [leadsTo('even again', ({ x }) => x < 0, isEven)])).verdict).toBe('unknown')
+    expect((await verdictOf(counting, [leadsTo('even again', ({ x }) => x < 0, isEven, { fairness })])).verdict).toBe('unknown')
   })
 
   test('does not pass on runs if it is expected to fail', async () => {
-    const refuted = leadsTo('even again', isOdd, isEven, { refuted: { only: 'the counter overflows' } })
+    const refuted = leadsTo('even again', isOdd, isEven, { fairness, refuted: { only: 'the counter overflows' } })
     expect(await verdictOf(counting, [refuted])).toMatchObject(unknown('no violation up to'))
   })
 

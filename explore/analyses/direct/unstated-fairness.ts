@@ -6,6 +6,7 @@
 import { isLiveness } from '../../../kernel/base/property-kinds/index.js'
 import { declarationOf, locationSuffix } from '../../../kernel/guards/index.js'
 import type { MachineSystem } from '../../../kernel/machine/index.js'
+import { actionInstancesAcross } from '../../../kernel/machine-adapter/internal.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { type UnknownVerdict, unknownVerdict } from '../../judging/unknown-cause.js'
 
@@ -15,11 +16,16 @@ export interface UnstatedFairness {
 }
 
 export function findUnstatedFairness(system: MachineSystem, properties: readonly AnyProperty[]): UnstatedFairness[] {
-  const names = [...new Set(system.actions.map(({ action }) => `'${action.replace(/['\\]/g, '\\$&')}'`))]
   return properties.flatMap((property) => {
     if (!isLiveness(property) || property.fairness !== undefined) return []
     const where = locationSuffix(declarationOf(property)?.location)
-    const reason = `no violation if every action is fair, but it states no fairness${where}; add the option { fairness: { weak: [${names.join(', ')}] } }, and leave out faults and any other action that need not happen`
+    const reason = `no violation if every action is fair, but it states no fairness${where}; add the option { fairness: { weak: ${actionListOf(system)} } }, and leave out faults and any other action that need not happen`
     return { property: property.name, gap: unknownVerdict('undecided', reason) }
   })
+}
+
+/** Returns the source text of a list of all actions, including those that only other configurations have. */
+function actionListOf({ machine, config }: MachineSystem): string {
+  const names = new Set(actionInstancesAcross(machine, config).map(({ action }) => action))
+  return `[${[...names].map((name) => `'${name.replace(/['\\]/g, '\\$&')}'`).join(', ')}]`
 }

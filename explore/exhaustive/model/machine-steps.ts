@@ -1,5 +1,6 @@
 /** Labelled transitions of a plain machine. */
 
+import { actionInstancesAcross } from '../../../kernel/machine-adapter/internal.js'
 import { actionFairnessLabel, machineFairness } from '../../liveness/graph/labels.js'
 import type { FairModel, Steps } from '../../liveness/graph/steps.js'
 import type { MachineJudge } from '../explicit/machine-judge.js'
@@ -27,7 +28,11 @@ export function fairMachine(judge: MachineJudge): FairModel {
     scope: { config: system.config },
     fairnessOf: (property) => property.fairness ?? fairness,
     fairnessFlaw: ({ weak = [], strong = [] }) => {
-      const unknown = [...weak, ...strong].find((kind) => !labels.some(({ kinds }) => kinds.includes(kind)))
+      const isElsewhere = (kind: string): boolean =>
+        actionInstancesAcross(system.machine, system.config).some(({ label }) => actionFairnessLabel(label).kinds.includes(kind))
+      const unknown = [...weak, ...strong].find(
+        (kind) => !labels.some(({ kinds }) => kinds.includes(kind)) && !isElsewhere(kind),
+      )
       return unknown && `expected fairness of actions (${fairness.weak!.join(', ')}), got ${unknown}`
     },
     stepsUnder: () => steps,

@@ -17,7 +17,7 @@ const PROTOCOL_FAIRNESS: Fairness = { weak: STEPS }
 
 const machineDefaults = new WeakMap<MachineSystem, Fairness>()
 
-/** Weak fairness for every action. */
+/** Weak fairness for every action. It serves to find violations, and gives no pass (see `unstated-fairness.ts`). */
 export const machineFairness = (system: MachineSystem): Fairness =>
   getOrInsert(machineDefaults, system, () => ({
     weak: [...new Set(system.actions.map(({ label }) => actionNameOf(label)))],

@@ -1,8 +1,9 @@
-/** Finds the inputs of a call on which an expression depends: the parameters of the functions around it, and their members. */
+/** Finds the inputs of a call on which an expression depends: the parameters of the functions around it, their members, and choices. */
 import { bindingOf, initialValueOf, isAssignee, isReference, referencesTo } from './bindings.js'
 import { closest, isFunction, isIteration, keyName, nodesWithin, type SyntaxNode } from './tree.js'
 
 export interface CallInput {
+  /** A parameter, or a call of `choose`. */
   readonly parameter: SyntaxNode
   /** The members that are read of it, such as `id` for `message.id`. */
   readonly path: readonly string[]
@@ -16,6 +17,7 @@ export const isAmong = ({ parameter, path }: CallInput, keys: readonly CallInput
 export function inputsOf(expression: SyntaxNode, seen: ReadonlySet<SyntaxNode> = new Set()): CallInput[] {
   const nodes = nodesWithin(expression)
   return nodes.filter(isReference).flatMap((use) => {
+    if (use.role === 'CallExpression.callee' && use.name === 'choose') return [{ parameter: use.parent, path: [] }]
     const binding = bindingOf(use)
     if (binding === undefined || seen.has(binding) || nodes.includes(binding)) return []
     return isFunction(closest(binding.parent, isFunction))

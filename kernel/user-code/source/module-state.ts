@@ -5,7 +5,7 @@
  * Two kinds of write are harmless. One is never read, like that of a counter. The other fills a cache, such as a lazy constant
  * or the memo of a pure function: it stores what any call would store, and every call that reads the value fills it first.
  */
-import { bindingOf, initialValueOf } from './bindings.js'
+import { bindingOf, initialValueOf, isAssignee, referencesTo } from './bindings.js'
 import { type CallInput, inputsOf, isAmong } from './call-inputs.js'
 import { findOuterAccesses, type OuterAccess, overlaps } from './outer-accesses.js'
 import type { OutsideWrite } from './outside-state.js'
@@ -73,8 +73,23 @@ class OuterValue {
 
   #storesWhatAnyCallWould({ node, code }: Access): boolean {
     const { keys, values } = operandsOf(node)
-    const isUpdate = node.role === 'UpdateExpression.argument' || !/^(|\?\?|\|\|)=$/.test(node.parent.operator ?? '=')
-    return !isUpdate && !values.some((value) => this.#occursIn(value)) && this.#dependOnlyOn(values, keys, code, 0)
+    return !isUpdated(node) && !values.some((value) => this.#isComputedFromItself(value)) && this.#dependOnlyOn(values, keys, code, 0)
+  }
+
+  /** Whether a stored value is computed from what was stored before, as a count is. Storing the same entry again computes nothing. */
+  #isComputedFromItself(value: SyntaxNode, seen = new Set<SyntaxNode>()): boolean {
+    const isLookup = calleeNameOf(value) === 'get' || value.computed === true
+    if (isLookup && this.#occursIn(value)) return false
+    if (value.type === 'LogicalExpression')
+      return [value.left!, value.right!].some((each) => this.#isComputedFromItself(each, seen))
+    const binding = bindingOf(value)
+    if (binding === undefined) return this.#isReadBy(value)
+    if (seen.has(binding)) return false
+    const assignees = referencesTo(binding).filter(isAssignee)
+    const given = [initialValueOf(binding), ...assignees.map(({ parent }) => parent.right)]
+    seen.add(binding)
+    if (assignees.some(isUpdated) && given.some((each) => each !== undefined && this.#isReadBy(each))) return true
+    return given.some((each) => each !== undefined && this.#isComputedFromItself(each, seen))
   }
 
   /** A parameter that is no part of the key may still be the same in all calls, or follow from the key in each of them. */
@@ -85,6 +100,8 @@ class OuterValue {
       .every((input) => {
         if (isAmong(input, keyInputs) || (this.hasOneConfig && isConfig(input))) return true
         const host = input.parameter.parent
+        // The parameters of the function that creates the value stay the same for as long as it lives.
+        if (isFunction(host) && this.accesses.some(({ root }) => contains(host, root))) return true
         const calls = depth < CALLERS_MAX ? callsOf(code, host) : []
         const givenIn = (call: SyntaxNode, inputs: readonly CallInput[]): SyntaxNode[] =>
           inputs.flatMap(({ parameter }) => call.arguments![host.params!.indexOf(parameter)] ?? [])
@@ -97,13 +114,13 @@ class OuterValue {
   }
 
   /** Whether the write happens only if the value is missing, and what it stores is used. Otherwise it records that a call was made. */
-  #fillsGap({ node }: Access): boolean {
+  #fillsGap({ node, code: { chain } }: Access): boolean {
     const first = node.type === 'Identifier' ? initialValueOf(bindingOf(node)) : undefined
     const beginsEmpty = first === undefined || first.name === 'undefined' || first.raw === 'null'
     const host = closest(node, isFunction)
     const isGuarded =
       /^(\?\?|\|\|)=$/.test(node.parent.operator ?? '') ||
-      this.#reads.some((read) => read.node.start < node.start && contains(host, read.node))
+      nodesWithin(host).some((each) => each.end <= node.start && chain.textOf(each) === chain.textOf(node.object ?? node))
     const isFlag = operandsOf(node).values.some(({ value }) => typeof value === 'boolean')
     return beginsEmpty && isGuarded && !isFlag && !this.#reads.every((read) => isOnlyTested(read.node))
   }
@@ -133,21 +150,27 @@ class OuterValue {
   #scopeOf(node: SyntaxNode): SyntaxNode {
     return closest(node, (each) => {
       const { test, left, discriminant } = each.parent
-      if (BRANCH.test(each.role)) return !this.#decides((test ?? left ?? discriminant) as SyntaxNode)
+      if (BRANCH.test(each.role)) return !this.#isReadBy((test ?? left ?? discriminant) as SyntaxNode)
       return isFunction(each) && each.role !== 'CallExpression.arguments'
     })
   }
 
-  /** Whether a condition reads the value, directly or from a local variable. */
-  #decides(condition: SyntaxNode): boolean {
-    const locals = nodesWithin(condition).flatMap((node) => initialValueOf(bindingOf(node)) ?? [])
-    return [condition, ...locals].some((each) => this.#occursIn(each))
+  /** Whether an expression reads the value, directly or from a local variable. */
+  #isReadBy(expression: SyntaxNode): boolean {
+    const locals = nodesWithin(expression)
+      .flatMap((node) => initialValueOf(bindingOf(node)) ?? [])
+      .filter((first) => !isFunction(first))
+    return [expression, ...locals].some((each) => this.#occursIn(each))
   }
 
   #occursIn(expression: SyntaxNode): boolean {
     return this.accesses.some(({ node }) => contains(expression, node))
   }
 }
+
+/** Whether the new value follows from the old one, as in `n++` or `n += 1`. */
+const isUpdated = ({ role, parent }: SyntaxNode): boolean =>
+  role === 'UpdateExpression.argument' || !/^(|\?\?|\|\|)=$/.test(parent.operator ?? '=')
 
 const isRemoval = ({ node }: Access): boolean =>
   node.parent.operator === 'delete' || (node.role.endsWith('.callee') && /^(delete|clear)$/.test(keyName(node) ?? ''))

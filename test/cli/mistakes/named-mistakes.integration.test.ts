@@ -76,6 +76,15 @@ test('an unknown option is an error, with its line and the advice to delete it',
   expect(code).toBe(254)
 })
 
+test('a fairness may name an action that only another configuration has', async () => {
+  const source = booking(endsWith('refunded', "{ fairness: { weak: ['Reserve', 'Refund', 'Retry'] } }"), {
+    actions: '...(retries && { Retry: () => false })',
+  })
+    .replace('{ only: {} }', '{ once: { retries: false }, again: { retries: true } }')
+    .replace('actions: ()', 'actions: ({ retries })')
+  expect((await run('exhaust', source)).code).toBe(0)
+})
+
 const { machine } = variables(() => ({ at: oneOf(0, 1, 2) }))
 const inRange = always<{ readonly at: number }>('in range', ({ at }) => at < 3)
 const verdictOf = async (suite: ReturnType<typeof machineSuite>) => (await check(suite, { runs: 5 })).targets[0]!.verdict

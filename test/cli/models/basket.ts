@@ -34,6 +34,6 @@ export const basket = machineSuite(
     }),
     always('nobody pays too much', ({ paid, config }) => paid <= config.most),
     sometimes('both are held', ({ held }) => held.size === 2),
-    eventually('all is paid', ({ paid, config }) => paid === config.most),
+    eventually('all is paid', ({ paid, config }) => paid === config.most, { fairness: { weak: ['Pay'] } }),
   ],
 )

@@ -14,7 +14,9 @@ const requests = machine({
   constraint: () => ({ id }) => id <= ${last},
   actions: () => ({ Send: ({ id, phase }) => phase === 'idle' && { id: id + 1, phase: 'sent' }, ${actions} }),
 })
-export const checks = machineSuite(requests, [leadsTo('answered', ({ phase }) => phase === 'sent', ({ phase }) => phase === 'idle')])`
+export const checks = machineSuite(requests, [leadsTo('answered', ({ phase }) => phase === 'sent', ({ phase }) => phase === 'idle', {
+  fairness: { weak: Object.keys(requests.definition.actions({})) },
+})])`
 
 const ANSWER = "Answer: ({ phase }) => phase === 'sent' && { phase: 'idle' },"
 const PASS_ROUND = `${ANSWER} Hold: ({ id, phase }) => phase === 'sent' && id === 2 && { phase: 'held' },

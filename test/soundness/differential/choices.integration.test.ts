@@ -65,15 +65,17 @@ function suiteOf(rules: readonly Rule[], outcomesOf: (rule: Rule, point: Point) 
     init: () => ({ x: 0, y: 0 }),
     actions: () => Object.fromEntries(actions),
   })
+  const fairness = { weak: actions.map(([name]) => name) }
   return machineSuite(points, [
     always('avoids the corner', (point) => !isCorner(point)),
     sometimes('turns', ({ y }) => y === 2),
     everyStep('moves', (before: Point, after: Point) => before.x !== after.x || before.y !== after.y),
-    eventually('advances', ({ x }) => x > 1),
+    eventually('advances', ({ x }) => x > 1, { fairness }),
     leadsTo(
       'returns',
       ({ y }) => y > 0,
       ({ y }) => y === 0,
+      { fairness },
     ),
   ])
 }
