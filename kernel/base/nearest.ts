@@ -55,9 +55,7 @@ export function suggestName(got: string, known: readonly string[]): string {
 export function unknownOptionText(key: string, known: readonly string[]): string {
   const typo = findTypo(key, known)
   if (typo !== undefined) return `unknown option '${key}'; did you mean ${typo}?`
-  const nearest = nearestName(key, known)
-  const others = nearest === undefined ? `use one of ${known.join(', ')}` : `write ${nearest}`
-  return `unknown option '${key}'; delete it, or ${others}`
+  return `unknown option '${key}'; delete it, or rename it (${suggestName(key, known)})`
 }
 
 interface Lookup {

@@ -26,10 +26,7 @@ const ignore = (): void => {}
 const mayHaveExits = (system: MachineSystem, state: MachineState | null): boolean =>
   system.constraint !== undefined && (state === null || system.isWithin(state))
 
-/** Lists all exits from a state. Throws `TooManyOutcomes`. */
-export function exitsFrom(system: MachineSystem, state: MachineState | null): ConstraintExit[] {
-  if (!mayHaveExits(system, state)) return []
-  if (state !== null) return system.actions.flatMap((_, action) => listedExits(system, action, state))
+function initialExits(system: MachineSystem): ConstraintExit[] {
   const exits: ConstraintExit[] = []
   system.initial(ignore, (words) => void exits.push({ after: Array.from(words) }))
   return exits
@@ -37,28 +34,30 @@ export function exitsFrom(system: MachineSystem, state: MachineState | null): Co
 
 /** Lists the exits of the narrow actions, and some of those of the wide ones. The result depends only on the state. */
 export function sampleExits(system: MachineSystem, state: MachineState | null): ConstraintExit[] {
-  if (state === null || !mayHaveExits(system, state)) return exitsFrom(system, state)
+  if (!mayHaveExits(system, state)) return []
+  if (state === null) return initialExits(system)
   return system.actions.flatMap((_, action) => {
     const sample = sampleOutcomes(system, action, state, SAMPLE_SIZE)
     return sample?.exits.map((draw) => drawnExit(action, draw)) ?? listedExits(system, action, state)
   })
 }
 
-/** Finds the exit that a step of a trace takes. Its stored choices are tried first, which saves listing a wide action. */
+/**
+ * Finds the first exit to a wanted state. With the `step` of a trace, only its action is tried, and its stored choices come first,
+ * which saves listing a wide action.
+ */
 export function findExit(
   system: MachineSystem,
   before: MachineState | null,
-  {
-    action: label,
-    choices,
-  }: { readonly action: string | null; readonly choices?: readonly StoredChoice[] | undefined },
   isWanted: (state: MachineState) => boolean,
+  step?: { readonly action: string | null; readonly choices?: readonly StoredChoice[] | undefined },
 ): ConstraintExit | undefined {
   const isWantedExit = ({ after }: ConstraintExit): boolean => isWanted(after)
-  if (before === null || !mayHaveExits(system, before)) return exitsFrom(system, before).find(isWantedExit)
-  for (const [action, each] of system.actions.entries()) {
-    if (each.label !== label) continue
-    const draw = choices && system.draw(action, before, valuePicker(choices, false))
+  if (!mayHaveExits(system, before)) return undefined
+  if (before === null) return initialExits(system).find(isWantedExit)
+  for (const [action, { label }] of system.actions.entries()) {
+    if (step !== undefined && label !== step.action) continue
+    const draw = step?.choices && system.draw(action, before, valuePicker(step.choices, false))
     if (draw?.exit !== undefined && isWanted(draw.exit)) return drawnExit(action, draw)
     try {
       const found = listedExits(system, action, before).find(isWantedExit)

@@ -1,7 +1,7 @@
 /** Exports for other folders. They are not part of the public `index.ts`. */
 export { type ActionListener, actionCalls, type Repeat } from '../machine/action-listener.js'
 export type { DrawnOutcome } from '../machine/action-results.js'
-export { type ActionInstance, actionInstancesAcross, actionInstancesOf, wrapActions } from '../machine/actions.js'
+export { type ActionInstance, actionInstancesOf, wrapActions } from '../machine/actions.js'
 export { CopiedActions } from '../machine/copied-actions.js'
 export type { Start } from '../machine/domains.js'
 export { OutsideDomain } from '../machine/fields.js'
@@ -26,6 +26,6 @@ export {
   unwrapActionError,
 } from './as-protocol.js'
 export { canChange, drawChange, hasOutcome, sampleOutcomes } from './drawn-actions.js'
-export { type ConstraintExit, exitsFrom, findExit } from './exits.js'
+export { findExit } from './exits.js'
 export { type ActionMessage, MACHINE_NODE, START } from './running-machine.js'
 export { hasSelfLoop, type SelfLoops, selfLoopChoice, selfLoopsOf } from './self-loops.js'

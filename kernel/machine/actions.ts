@@ -48,10 +48,6 @@ export function actionInstancesOf(machine: AnyMachine, config: object): ActionIn
   return Object.entries(actionsOf(machine, config)).flatMap(([action, given]) => expand(action, given, []))
 }
 
-/** The instances in this configuration, followed by those in the named ones. One fairness must serve them all. */
-export const actionInstancesAcross = (machine: AnyMachine, config: object): ActionInstance[] =>
-  [config, ...Object.values(machine.definition.configs)].flatMap((each) => actionInstancesOf(machine, each))
-
 const labelOf = (action: string, chosen: readonly unknown[]): string =>
   chosen.length === 0 ? action : `${action}(${chosen.map(textOf).join(', ')})`
 

@@ -79,7 +79,7 @@ export function doubtsOfStatefulWrites(protocol: AnyProtocol, properties: readon
     if (write === undefined) return []
     const problem = `the write to ${write.code} changes a value outside the state, which later calls read`
     const advice =
-      "searches neither store nor restore it, so keep it in the model's state, or make it a constant. A cache that is not recognised passes on the command line, in a file without top-level await"
+      "searches neither store nor restore it, so keep it in the model's state, or compute it once at the top level"
     return [doubtOf('shared-state', 'undecided', affected)({ problem, advice, location: write.location })]
   }
   const model = [modelKind(protocol).declaredModel(protocol), ...Object.values(roles)]

@@ -6,7 +6,6 @@
 import { isLiveness } from '../../../kernel/base/property-kinds/index.js'
 import { declarationOf, locationSuffix } from '../../../kernel/guards/index.js'
 import type { MachineSystem } from '../../../kernel/machine/index.js'
-import { actionInstancesAcross } from '../../../kernel/machine-adapter/internal.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { type UnknownVerdict, unknownVerdict } from '../../judging/unknown-cause.js'
 
@@ -25,7 +24,7 @@ export function findUnstatedFairness(system: MachineSystem, properties: readonly
 }
 
 /** Returns the source text of a list of all actions, including those that only other configurations have. */
-function actionListOf({ machine, config }: MachineSystem): string {
-  const names = new Set(actionInstancesAcross(machine, config).map(({ action }) => action))
+function actionListOf(system: MachineSystem): string {
+  const names = new Set(system.actionsInAnyConfig.map(({ action }) => action))
   return `[${[...names].map((name) => `'${name.replace(/['\\]/g, '\\$&')}'`).join(', ')}]`
 }

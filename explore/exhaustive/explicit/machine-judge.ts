@@ -8,7 +8,7 @@ import {
 } from '../../../kernel/base/property-kinds/index.js'
 import { KernelBug, ModelError } from '../../../kernel/index.js'
 import type { MachineState, MachineSystem } from '../../../kernel/machine/index.js'
-import { exitsFrom, impurityError } from '../../../kernel/machine-adapter/internal.js'
+import { findExit, impurityError } from '../../../kernel/machine-adapter/internal.js'
 import type { MachineProperty } from '../../../properties/index.js'
 import type { AnyStepProperty } from '../../../properties/internal.js'
 import { type RowAnswer, SEEN } from '../../engine/engine.js'
@@ -44,7 +44,7 @@ export class MachineJudge {
 
   /** Returns the first successor beyond the constraint that violates an invariant. Those of `null` are initial states. */
   violatingExit(invariant: StatePredicate, state: MachineState | null): MachineState | undefined {
-    return exitsFrom(this.system, state).find(({ after }) => this.answer(invariant, after) !== true)?.after
+    return findExit(this.system, state, (after) => this.answer(invariant, after) !== true)?.after
   }
 
   /**

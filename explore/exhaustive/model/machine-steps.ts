@@ -1,6 +1,5 @@
 /** Labelled transitions of a plain machine. */
 
-import { actionInstancesAcross } from '../../../kernel/machine-adapter/internal.js'
 import { actionFairnessLabel, machineFairness } from '../../liveness/graph/labels.js'
 import type { FairModel, Steps } from '../../liveness/graph/steps.js'
 import type { MachineJudge } from '../explicit/machine-judge.js'
@@ -29,7 +28,7 @@ export function fairMachine(judge: MachineJudge): FairModel {
     fairnessOf: (property) => property.fairness ?? fairness,
     fairnessFlaw: ({ weak = [], strong = [] }) => {
       const isElsewhere = (kind: string): boolean =>
-        actionInstancesAcross(system.machine, system.config).some(({ label }) => actionFairnessLabel(label).kinds.includes(kind))
+        system.actionsInAnyConfig.some(({ label }) => actionFairnessLabel(label).kinds.includes(kind))
       const unknown = [...weak, ...strong].find(
         (kind) => !labels.some(({ kinds }) => kinds.includes(kind)) && !isElsewhere(kind),
       )

@@ -72,7 +72,7 @@ describe.each(['check --quick', 'exhaust --all'])('%s', (command) => {
 
 test('an unknown option is an error, with its line and the advice to delete it', async () => {
   const { code, stdout, stderr } = await run('check', booking(HOLDS, { options: "author: 'me'," }))
-  expect(stdout + stderr).toMatch(/unknown option 'author'; delete it, or use one of name, .*model\.ts:9/)
+  expect(stdout + stderr).toMatch(/unknown option 'author'; delete it, or rename it .*model\.ts:9/)
   expect(code).toBe(254)
 })
 
