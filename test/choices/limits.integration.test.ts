@@ -29,7 +29,10 @@ describe('a violation of liveness with a wide choice', () => {
       Spin: ({ x, y }) => x === 0 && { y: 1 - y },
       Guess: ({ x }) => x === 0 && choose('guess', between(1, HUGE)) === 777 && { x: 1 },
     }
-    const { targets } = await check(pairSuite(actions, [eventually('guessed', ({ x }) => x === 1, { fairness: { weak: ['Spin', 'Guess'] } })]), BRIEF)
+    const { targets } = await check(
+      pairSuite(actions, [eventually('guessed', ({ x }) => x === 1, { fairness: { weak: ['Spin', 'Guess'] } })]),
+      BRIEF,
+    )
     expect(targets[0]!.properties).toMatchObject([{ verdict: 'unknown' }])
   })
 })

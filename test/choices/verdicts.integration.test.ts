@@ -89,7 +89,10 @@ describe('an action whose options can be listed', () => {
   })
 
   test('is enabled if one of them does', async () => {
-    const properties = [script<Pair>('guess', [{ action: 'Guess' }]), eventually('guessed', isGuessed, { fairness: { weak: ['Guess'] } })]
+    const properties = [
+      script<Pair>('guess', [{ action: 'Guess' }]),
+      eventually('guessed', isGuessed, { fairness: { weak: ['Guess'] } }),
+    ]
     const { properties: found } = await checked(guessing(1_000), properties)
     expect(found.map(({ verdict }) => verdict)).toEqual(['valid', 'valid'])
   })
@@ -97,7 +100,9 @@ describe('an action whose options can be listed', () => {
 
 test('liveness does not pass on the outcomes of a wide action that runs happened to draw', async () => {
   const paying: PairActions = { Pay: ({ x }) => x === 0 && { x: choose('amount', between(1, HUGE)) === 777 ? 2 : 1 } }
-  const { properties } = await checked(paying, [eventually('paid', ({ x }) => x === 1, { fairness: { weak: ['Pay'] } })])
+  const { properties } = await checked(paying, [
+    eventually('paid', ({ x }) => x === 1, { fairness: { weak: ['Pay'] } }),
+  ])
   expect(properties[0]).toMatchObject({ verdict: 'unknown', reason: expect.stringContaining('before it chooses') })
 })
 

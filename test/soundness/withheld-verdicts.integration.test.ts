@@ -142,11 +142,15 @@ describe('a property of a machine that counts', () => {
     (await check(pairSuite(...given), BRIEF)).targets[0]!.properties[0]!
 
   test('passes up to the limit if a behaviour has tested it', async () => {
-    expect(await verdictOf(counting, [leadsTo('even again', isOdd, isEven, { fairness })])).toMatchObject({ verdict: 'valid' })
+    expect(await verdictOf(counting, [leadsTo('even again', isOdd, isEven, { fairness })])).toMatchObject({
+      verdict: 'valid',
+    })
   })
 
   test('does not pass on runs that never trigger it', async () => {
-    expect((await verdictOf(counting, [leadsTo('even again', ({ x }) => x < 0, isEven, { fairness })])).verdict).toBe('unknown')
+    expect((await verdictOf(counting, [leadsTo('even again', ({ x }) => x < 0, isEven, { fairness })])).verdict).toBe(
+      'unknown',
+    )
   })
 
   test('does not pass on runs if it is expected to fail', async () => {

@@ -58,15 +58,24 @@ test.for<Parameters<typeof problemsOf>>([
   ["always('p', ({ n, m }) => same(n, m))", "always('q', ({ votes, up }) => same(votes, up))"],
   ["always('p', ({ votes, up }) => votes === up || votes.equals(up))"],
   ["always('p', ({ votes, up }) => votes === up || (votes.size === up.size && [...votes].every((i) => up.has(i))))"],
-  ["always('p', ({ votes, up }) => eq(votes, up))", 'function eq(a, b) { if (a === b) return true; return a.equals(b) }'],
+  [
+    "always('p', ({ votes, up }) => eq(votes, up))",
+    'function eq(a, b) { if (a === b) return true; return a.equals(b) }',
+  ],
   ["always('p', ({ votes }) => includes(votes, 1))", 'const includes = (set, i) => set.has(i)'],
   ["always('p', ({ votes, up }) => isSubSet([votes, up]))", 'const isSubSet = ([a, b]) => a.size <= b.size'],
   ["always('p', ({ votes }) => votes !== undefined && new Set(votes).size < 3)"],
   ["leadsTo('p', ({ n }, ballot) => ballot.votes === n, ({ n }) => n > 1)"],
-  ["refines('p', spec, ({ n }) => ({ votes: n }))", 'const spec = machine({ actions: () => ({ A: (s) => s.votes === s.up }) })'],
+  [
+    "refines('p', spec, ({ n }) => ({ votes: n }))",
+    'const spec = machine({ actions: () => ({ A: (s) => s.votes === s.up }) })',
+  ],
   ['machine({ actions: ({ votes, n }) => ({ Close: () => votes === n && {} }) })'],
   ['machine({ actions: () => ({ Count: forSome(BALLOTS, (ballot) => ({ n }) => ballot.votes === n && {}) }) })'],
-  ['machine({ actions: () => ({ Count: forSome(BALLOTS, count) }) })', 'const count = ({ votes }) => ({ n }) => votes === n'],
+  [
+    'machine({ actions: () => ({ Count: forSome(BALLOTS, count) }) })',
+    'const count = ({ votes }) => ({ n }) => votes === n',
+  ],
   ['machine({ actions: () => ({}) })', 'const unused = ({ votes, up }) => votes === up'],
 ])('accepts %s', (row) => {
   expect(problemsOf(...row)).toEqual([])

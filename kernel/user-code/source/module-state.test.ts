@@ -19,7 +19,8 @@ function writeOf([top, step, otherStep = '']: Row, hasOneConfig = false) {
   return findStatefulWrite([{ ...code, roots: code.chain.call!.arguments! }], hasOneConfig)
 }
 
-const GET_OR_SET = 'const getOrSet = (map, key, make) => { if (!map.has(key)) map.set(key, make()); return map.get(key) }'
+const GET_OR_SET =
+  'const getOrSet = (map, key, make) => { if (!map.has(key)) map.set(key, make()); return map.get(key) }'
 
 test.for<Row>([
   ['let owner', 'return (owner ??= from) === from'],
@@ -68,7 +69,10 @@ test.for<Row>([
     'return get().get(id)',
   ],
   ['let isReady = false; const setUp = () => { if (isReady) return; isReady = true; build() }', 'setUp()'],
-  ['class Rules { get table() { return (this.known ??= build()) } }; const rules = new Rules()', 'return rules.table[id]'],
+  [
+    'class Rules { get table() { return (this.known ??= build()) } }; const rules = new Rules()',
+    'return rules.table[id]',
+  ],
   [
     'const memo = new Map(); function fib(n) { if (n < 2) return n; if (!memo.has(n)) memo.set(n, fib(n - 1) + fib(n - 2)); return memo.get(n) }',
     'return fib(id)',
@@ -81,10 +85,16 @@ test.for<Row>([
     'const memo = new Map(); const of = (n) => { const known = memo.get(n); if (known) return known; const made = build(n); if (memo.size > 99) memo.clear(); memo.set(n, made); return made }',
     'return of(id)',
   ],
-  ['const memo = new Map(); const of = (n) => { const made = memo.get(n) ?? build(n); memo.set(n, made); return made }', 'return of(id)'],
+  [
+    'const memo = new Map(); const of = (n) => { const made = memo.get(n) ?? build(n); memo.set(n, made); return made }',
+    'return of(id)',
+  ],
   ['const memo = new Map(); const of = (n) => memo.get(n) ?? memo.set(n, build(n)).get(n)', 'return of(id)'],
   ['const memo = {}', 'return (memo[message.id] ??= build(id))'],
-  ['const memo = new WeakMap()', 'if (!memo.has(config)) memo.set(config, build(config.servers)); return memo.get(config)'],
+  [
+    'const memo = new WeakMap()',
+    'if (!memo.has(config)) memo.set(config, build(config.servers)); return memo.get(config)',
+  ],
   [`const memo = new Map(); ${GET_OR_SET}`, 'return getOrSet(memo, id, () => build(id))'],
   [
     'const memoise = (f) => { const memo = new Map(); return (n) => { if (!memo.has(n)) memo.set(n, f(n)); return memo.get(n) } }; const of = memoise(build)',

@@ -73,7 +73,11 @@ class OuterValue {
 
   #storesWhatAnyCallWould({ node, code }: Access): boolean {
     const { keys, values } = operandsOf(node)
-    return !isUpdated(node) && !values.some((value) => this.#isComputedFromItself(value)) && this.#dependOnlyOn(values, keys, code, 0)
+    return (
+      !isUpdated(node) &&
+      !values.some((value) => this.#isComputedFromItself(value)) &&
+      this.#dependOnlyOn(values, keys, code, 0)
+    )
   }
 
   /** Whether a stored value is computed from what was stored before, as a count is. Storing the same entry again computes nothing. */
@@ -120,7 +124,9 @@ class OuterValue {
     const host = closest(node, isFunction)
     const isGuarded =
       /^(\?\?|\|\|)=$/.test(node.parent.operator ?? '') ||
-      nodesWithin(host).some((each) => each.end <= node.start && chain.textOf(each) === chain.textOf(node.object ?? node))
+      nodesWithin(host).some(
+        (each) => each.end <= node.start && chain.textOf(each) === chain.textOf(node.object ?? node),
+      )
     const isFlag = operandsOf(node).values.some(({ value }) => typeof value === 'boolean')
     return beginsEmpty && isGuarded && !isFlag && !this.#reads.every((read) => isOnlyTested(read.node))
   }

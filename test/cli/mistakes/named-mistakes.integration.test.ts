@@ -43,7 +43,8 @@ const HOLDS = "always('p', ({ status }) => status !== 'reversed')"
 const endsWith = (status: string, options = '{}') =>
   `eventually('p', ({ status }) => status === '${status}', ${options})`
 const OWNER = 'await 0; let owner; const ownerAfter = (node) => (owner ??= node)'
-const TAKE = "Take: ({ status }) => status === 'open' && ownerAfter(choose('node', [1, 2])) === 2 && { status: 'taken' }"
+const TAKE =
+  "Take: ({ status }) => status === 'open' && ownerAfter(choose('node', [1, 2])) === 2 && { status: 'taken' }"
 
 describe.each(['check --quick', 'exhaust --all'])('%s', (command) => {
   test.each([
@@ -87,7 +88,8 @@ test('a fairness may name an action that only another configuration has', async 
 
 const { machine } = variables(() => ({ at: oneOf(0, 1, 2) }))
 const inRange = always<{ readonly at: number }>('in range', ({ at }) => at < 3)
-const verdictOf = async (suite: ReturnType<typeof machineSuite>) => (await check(suite, { runs: 5 })).targets[0]!.verdict
+const verdictOf = async (suite: ReturnType<typeof machineSuite>) =>
+  (await check(suite, { runs: 5 })).targets[0]!.verdict
 
 describe('a suite that is passed as an object', () => {
   test('is unknown if an action keeps its first argument', async () => {
