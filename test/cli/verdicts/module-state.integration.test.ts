@@ -128,8 +128,13 @@ test.each(Object.entries(HARMLESS))('%s does not prevent a proof', async (_, top
   expect(await run(protocolWith(top, TIMER))).toEqual({ code: 0, text: expect.stringContaining('Proved') })
 })
 
-test('a file that cannot be evaluated again is still checked', async () => {
-  expect((await run(protocolWith(`await 0\n${HARMLESS['a counter']}`, TIMER))).code).toBe(0)
+test.each([
+  [HARMLESS['a memo table'], 0],
+  [HARMLESS['a lazy constant'], 0],
+  ["let calls = 0\nconst wins = (id) => { calls++; return id === 'a' }", 0],
+  [SET_ONCE, 2],
+])('a file that cannot be evaluated again is judged by its source (%#)', async (top, code) => {
+  expect((await run(protocolWith(`await 0\n${top}`, TIMER))).code).toBe(code)
 })
 
 test('a constant that differs in each copy is no state', async () => {
