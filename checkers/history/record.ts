@@ -4,7 +4,14 @@
  * Each line is written with one system call before the operation continues, so a crash leaves only complete lines. An
  * operation without a completion has an unknown outcome.
  */
-import { checkOptionNames, type EventType, sameValue, suggestName, type Value } from '../../kernel/base/index.js'
+import {
+  checkOptionNames,
+  type EventType,
+  sameValue,
+  stringifyThrown,
+  suggestName,
+  type Value,
+} from '../../kernel/base/index.js'
 import { findStepMismatch } from './completion-steps.js'
 import { RECEIPT_FIELD } from './formats/fields.js'
 import { jsonLine } from './formats/write-json-lines.js'
@@ -104,7 +111,7 @@ export function record<Client extends object>(client: Client, options: RecordOpt
       answer = await invoke()
     } catch (error) {
       const type = classify(error, call)
-      line(type, { ...argument, error: error instanceof Error ? error.message : String(error) })
+      line(type, { ...argument, error: error instanceof Error ? error.message : stringifyThrown(error) })
       if (type === 'fail') idle.push(process)
       throw error
     }

@@ -7,13 +7,14 @@
  * before it logs the event.
  *
  * Semantics: `clients.ts` identifies clients; a file without processes has a single client. Registers start at nil, and
- * a read of nil has an unknown result. A failed operation had no effect (Knossos drops it, even a compare-and-set). The
+ * a read of nil found no value. A failed operation had no effect (Knossos drops it, even a compare-and-set). The
  * value of an `:ok` completion is authoritative, and invocations may be missing (`completions.ts`). In
  * `jepsen.independent` pairs, the first element is the key. A list of steps without `:f` is a transaction. Other fields
  * are ignored, unless they contradict the type (`outcome-conflicts.ts`).
  */
 
 import type { Value } from '../../../kernel/base/index.js'
+import { previewText } from '../bytes/encoding.js'
 import { eachForm, formOf } from '../bytes/forms.js'
 import { EventScanner } from '../bytes/scan.js'
 import { EdnError, parseEdn } from '../edn.js'
@@ -52,7 +53,7 @@ export function readEdn(
   defaultsOf: (collector: Collector) => FormatDefaults | undefined = () => undefined,
 ): RecordedHistory {
   const { head, source } = peek(given)
-  const hasKeysMark = new TextDecoder().decode(head.subarray(0, 2 * KEYS_MARK.length)).includes(KEYS_MARK)
+  const hasKeysMark = previewText(head.subarray(0, 2 * KEYS_MARK.length)).includes(KEYS_MARK)
   const collector = new Collector(format, source, options.specification)
   const { table } = collector
   const values = new EdnValues()
@@ -96,8 +97,7 @@ export function defaultsOfEdn(table: EventTable): FormatDefaults {
   const names = operationNames(table)
   const model = suggestedModel(table)
   // Knossos tests a compare-and-set register, even if a history contains no compare-and-set.
-  if ((model === 'register' || model === 'cas-register') && (names.has('write') || names.has('cas'))) {
-    return { model: 'cas-register', nil: 'wildcard' }
-  }
+  if ((model === 'register' || model === 'cas-register') && (names.has('write') || names.has('cas')))
+    return { model: 'cas-register' }
   return model === undefined || model === 'register' ? {} : { model }
 }

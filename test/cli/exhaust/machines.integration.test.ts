@@ -111,11 +111,11 @@ test('names the actions that never occurred', async () => {
 })
 
 test('a machine with a constraint is valid within it, and the report says so', async () => {
-  const bounded = COUNTER.replace('init:', 'constraint: () => ({ n }) => n < 3,\n    init:')
+  const bounded = COUNTER.replace('init:', 'constraint: () => ({ n }) => n < 2,\n    init:')
   const { code, stdout } = await quickly(['exhaust', fileWith(bounded, 'bounded.ts')])
   expect(code).toBe(0)
   expect(stdout).toContain('Proved for this scope, within the constraint')
-  expect(stdout).toContain('3 states')
+  expect(stdout).toContain('2 states')
 })
 
 test('a counterexample can be shown without its machine and replayed on it, but not on a changed one', async () => {
