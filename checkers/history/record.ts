@@ -11,7 +11,6 @@ import {
   stringifyThrown,
   suggestName,
   type Value,
-  warnCaller,
 } from '../../kernel/base/index.js'
 import { findStepMismatch } from './completion-steps.js'
 import { RECEIPT_FIELD } from './formats/fields.js'
@@ -161,7 +160,7 @@ function warnOfUnknownMethods(client: object, names: readonly string[]): void {
       : [...Object.getOwnPropertyNames(object), ...keysOf(Object.getPrototypeOf(object))]
   for (const name of unknown) {
     const known = keysOf(client).filter((key) => key !== 'constructor' && key !== name)
-    warnCaller(`record: the client has no method '${name}' to record; ${suggestName(name, known)}`)
+    emitWarning(`record: the client has no method '${name}' to record; ${suggestName(name, known)}`)
   }
 }
 

@@ -27,7 +27,11 @@ export function fairMachine(judge: MachineJudge): FairModel {
     scope: { config: system.config },
     fairnessOf: (property) => property.fairness ?? fairness,
     fairnessFlaw: ({ weak = [], strong = [] }) => {
-      const unknown = [...weak, ...strong].find((kind) => !labels.some(({ kinds }) => kinds.includes(kind)))
+      const isElsewhere = (kind: string): boolean =>
+        system.actionsInAnyConfig.some(({ label }) => actionFairnessLabel(label).kinds.includes(kind))
+      const unknown = [...weak, ...strong].find(
+        (kind) => !labels.some(({ kinds }) => kinds.includes(kind)) && !isElsewhere(kind),
+      )
       return unknown && `expected fairness of actions (${fairness.weak!.join(', ')}), got ${unknown}`
     },
     stepsUnder: () => steps,
