@@ -20,7 +20,7 @@ import {
   scenarioWarningLines,
   type VaryRun,
 } from '../runner/check/vary/index.js'
-import { failedWorldText, passText, worldFlags, worldsOptionText } from '../runner/check/wording/index.js'
+import { failedWorldText, passText, worldFlags, worldLimitLines } from '../runner/check/wording/index.js'
 import { counterexampleNotes, inheritedText } from '../runner/counterexamples/index.js'
 import { configName, expectedViolationReason, isShippedSuite, type Target } from '../runner/loading/index.js'
 import { flagOf, libraryCall, type OptionTable } from '../runner/options/index.js'
@@ -106,18 +106,24 @@ export async function assertScenarios(run: VaryRun, settings: SuiteSettings): Pr
   expect(run.summary.verdict, maskText(`${summary.reason} (${scenarioCountsText(summary)}${rejection})`)).toBe('valid')
 }
 
-/** A world that has failed the suite fails the test. */
+/** A violation with raised bounds fails the test of its property. An error or a failed assertion fails every test of the configuration. */
+export async function assertRaisedBounds(failed: TargetOutcome | undefined, name: string, settings: SuiteSettings): Promise<void> {
+  if (failed === undefined) return
+  const isOfOther = (property: string): boolean => property !== name && !isAssertionsProperty(failed.target.suite, property)
+  const violated = [...failed.counterexamples.keys()]
+  if (violated.length === 0 || !violated.every(isOfOther)) await assertWorld(failed, settings)
+}
+
+/** A world that has not passed fails the test. */
 export async function assertWorld(outcome: TargetOutcome, settings: SuiteSettings): Promise<void> {
   const { target, counterexamples, error } = outcome
   const diagrams = await Promise.all([...counterexamples.keys()].map((name) => diagramOf(outcome, name, settings)))
-  const option = worldsOptionText(outcome)
   const lines = [
     ...diagrams,
     ...(error === undefined ? [] : [error.message]),
     failedWorldText(outcome),
-    ...(option === undefined
-      ? []
-      : [`If the design is not meant for such worlds, add this option to the suite: ${option}`]),
+    ...outcome.properties.flatMap(({ cause, reason }) => (cause === 'unlisted' ? `Unknown: ${reason}.` : [])),
+    ...worldLimitLines(outcome),
     `again: ${await checkCommandOn(target, worldFlags(outcome))}`,
   ]
   failAtProperty(target, [...counterexamples.keys()][0], ['', ...lines, ''].join('\n'))

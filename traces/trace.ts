@@ -92,6 +92,13 @@ export interface TraceLasso {
 
 export type ScriptEnd = 'followed' | 'impossible' | 'undecided'
 
+export interface RaisedBounds {
+  /** The configuration whose bounds were raised, as `--config` takes it. */
+  readonly config: string | object
+  /** The new value of each bound that was raised. */
+  readonly bounds: Readonly<Record<string, number>>
+}
+
 export interface TraceOrigin {
   readonly seed: number | null
   /** Index of the random run. Null with a seed: guided search found it. */
@@ -101,6 +108,8 @@ export interface TraceOrigin {
   readonly by?: 'hand'
   /** Present in a saved failure whose configuration was generated. */
   readonly world?: true
+  /** Present in a saved failure that was found with raised bounds. */
+  readonly raised?: RaisedBounds
   /** Present for the run of a script. Unless it was `followed`, the run ends before the first line that failed. */
   readonly script?: ScriptEnd
   /** @internal A user's test supplied the run, so how it was found and shrunk is unknown. Such a trace is only displayed. */

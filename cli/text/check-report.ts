@@ -10,13 +10,13 @@ import {
   isListedGroup,
   isUnstarted,
   type TargetOutcome,
+  uncountedFailuresOf,
 } from '../../runner/check/index.js'
 import type { Target } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { isVerbose, relativeTo } from '../../runner/platform/index.js'
 import type { FaultTrials } from '../../runner/suggestions/index.js'
 import { expectedFlagNotes, type RunSummary } from '../../runner/summary/index.js'
-import { beyondBoundsSection } from './beyond-bounds-text.js'
 import { changeLines } from './change-text.js'
 import { targetLines } from './check-text.js'
 import { CounterexampleStream } from './counterexample-stream.js'
@@ -62,18 +62,16 @@ export class CheckReport {
     // Failed worlds come after all other outcomes.
     const failedWorlds = outcomes.filter(({ world }) => world !== undefined)
     const sections = this.#sectionsOf(outcomes.slice(0, outcomes.length - failedWorlds.length), summary)
-    const worldAdvice = flags.quiet ? [] : outcomes.flatMap(({ worlds }) => worlds?.advice ?? [])
+    const worldAdvice = flags.quiet ? [] : outcomes.flatMap(uncountedFailuresOf)
     const isBrief = plan.isOverview && !isVerbose()
     // After a failure, the next step is to fix it, so the extent suggests nothing.
     const quiet = flags.quiet || failedWorlds.length > 0
     const extent = filesExtent(listed, context, style, { isOverview: plan.isOverview, quiet })
-    const beyond = flags.quiet ? [] : outcomes.flatMap(({ beyondBounds }) => beyondBounds ?? [])
     const results = [
       ...(isBrief ? [linesText(catalogueLines(sections, style))] : this.#results(sections, context)),
       context.checkFiles === undefined ? '' : checkFilesText(context.checkFiles, style),
     ]
     const paragraphs = [
-      beyondBoundsSection(beyond, context, style),
       failedWorldsSection(worldAdvice, context, style),
       ...results.map((text) => fitToWidth(text, style)),
       ...failedWorlds.map((outcome) => linesText(failedWorldLines(outcome, style))),

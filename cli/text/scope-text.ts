@@ -24,6 +24,8 @@ import {
   obsoleteHint,
   proofRelianceText,
   provedScopesText,
+  raisedBoundsText,
+  skippedWorlds,
   type Unchecked,
   unprovedPasses,
   worldsText,
@@ -148,8 +150,13 @@ export function filesExtent(
   }
 }
 
-const worldsTexts = (outcomes: readonly TargetOutcome[]): string[] =>
-  outcomes.flatMap(({ worlds }) => (worlds === undefined ? [] : worldsText(worlds)))
+function worldsTexts(outcomes: readonly TargetOutcome[]): string[] {
+  const raised = outcomes.flatMap(({ raisedBounds }) => raisedBounds ?? [])
+  return [
+    ...outcomes.flatMap(({ worlds }) => (worlds === undefined ? [] : worldsText(worlds))),
+    ...(raised.length === 0 ? [] : [raisedBoundsText(raised)]),
+  ]
+}
 
 const isStopped = ({ interrupted, isCutShort, properties }: TargetOutcome): boolean =>
   isCutShort === true ||
@@ -255,7 +262,8 @@ export function uncheckedSettings(
 ): Unchecked[] {
   const { target } = outcomes[0]!
   if (target.caughtBy !== null) return []
-  return findUnchecked('check', outcomes.map(settingOf), context.faults, context.failingFaults?.get(target))
+  const settings = findUnchecked('check', outcomes.map(settingOf), context.faults, context.failingFaults?.get(target))
+  return [...settings, ...skippedWorlds(target, context)]
 }
 
 export const uncheckedLead = ({ what, command, isExample }: Unchecked): string =>

@@ -10,10 +10,10 @@ import {
   type VaryContext,
   type VaryOutcome,
 } from '../../runner/check/vary/index.js'
-import { worldsText } from '../../runner/check/wording/index.js'
+import { uncountedFailuresOf } from '../../runner/check/index.js'
+import { raisedBoundsText, worldsText } from '../../runner/check/wording/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { count, escapeInvisible, withCommas } from '../../traces/render/index.js'
-import { beyondBoundsSection } from './beyond-bounds-text.js'
 import { counterexamplesText, runsToDraw } from './counterexample-text.js'
 import type { Style } from './style.js'
 import { type PropertyColumns, propertyColumns, propertyRow } from './verdict-rows.js'
@@ -39,14 +39,14 @@ export function variedText(outcome: VaryOutcome, context: VaryContext, style: St
           `reproduce: ${scenarioCommand(outcome, context)}`,
         ]),
     ...(outcome.worlds === undefined ? [] : [`  ${colors.dim(escapeInvisible(worldsText(outcome.worlds)))}`]),
+    ...(outcome.raisedBounds?.length ? [`  ${colors.dim(escapeInvisible(raisedBoundsText(outcome.raisedBounds)))}`] : []),
     ...scenarioWarningLines(target.name, summary).map(escapeInvisible),
   ]
   const checked = flags.quiet ? undefined : failure?.outcome
   const drawn = checked && `${counterexamplesText(runsToDraw(checked), checked, context.files.get(checked), style)}\n`
-  const beyond = beyondBoundsSection(flags.quiet ? [] : (outcome.beyondBounds ?? []), context, style)
-  const world = outcome.failedWorld ?? (flags.quiet ? undefined : outcome.worlds?.advice)
+  const world = outcome.failedWorld ?? (flags.quiet ? undefined : uncountedFailuresOf(outcome)[0])
   const inWorld = world === undefined ? '' : `\n${failedWorldsSection([world], context, style)}`
-  return `${drawn ?? ''}${beyond && `${beyond}\n`}${lines.join('\n')}\n${inWorld}`
+  return `${drawn ?? ''}${lines.join('\n')}\n${inWorld}`
 }
 
 function detailLines({ summary, failure }: VaryOutcome, { seed, depth, plan }: VaryContext, style: Style): string[] {

@@ -1,6 +1,6 @@
-/** Reports a generated world that has failed. */
+/** Reports a generated world, or a configuration with raised bounds, that has not passed. */
 import type { CheckContext, TargetOutcome } from '../../runner/check/index.js'
-import { failedWorldText, worldCommand, worldsOptionText } from '../../runner/check/wording/index.js'
+import { failedWorldText, worldCommand, worldLimitLines } from '../../runner/check/wording/index.js'
 import { escapeInvisible } from '../../traces/render/index.js'
 import { savedLines } from './check-text.js'
 import { counterexamplesText, runsToDraw } from './counterexample-text.js'
@@ -9,15 +9,13 @@ import { wrapped } from './wrap.js'
 
 /** Says which world it was, how to repeat it, and how to rule it out. */
 export function failedWorldLines(outcome: TargetOutcome, style: Style): string[] {
-  const option = worldsOptionText(outcome)
   const paragraph = (text: string): string[] => wrapped(escapeInvisible(text), style, 0)
   return [
     ...paragraph(failedWorldText(outcome)),
+    ...outcome.properties.flatMap(({ cause, reason }) => (cause === 'unlisted' ? paragraph(`Unknown: ${reason}.`) : [])),
     ...savedLines(outcome),
     `To check it there: ${worldCommand(outcome)}`,
-    ...(option === undefined
-      ? []
-      : [`If the design is not meant for such worlds, add this option to the suite: ${escapeInvisible(option)}`]),
+    ...worldLimitLines(outcome).map(escapeInvisible),
   ]
 }
 

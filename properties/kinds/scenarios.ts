@@ -19,8 +19,8 @@ export interface ScenarioOptions<Config = object, Operation = object> {
 
 /**
  * The largest size of each field in a generated world: the value of a number, the items of a list, the operations of a
- * workload, or the budget of each fault.
+ * workload, or the budget of each fault. `bounds` has the most to which a check raises `timeout` and `giveUp`.
  */
 export type WorldLimits<Config = Readonly<Record<string, unknown>>> = {
   readonly [Field in keyof Config]?: number | Readonly<Record<string, number>>
-}
+} & Omit<{ readonly bounds?: { readonly timeout?: number; readonly giveUp?: number } }, keyof Config>

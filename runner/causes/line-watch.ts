@@ -109,7 +109,7 @@ export class LineWatch {
 /** Workers start batches and worlds ahead of need. How many of those are never used depends on their number. */
 function isDiscarded(job: Job, outcomes: readonly Outcome[]): boolean {
   if (job.type === 'world') return outcomes.every(({ worlds }) => job.request.index >= (worlds?.generated ?? 0))
-  if (job.type !== 'batch' || job.request.start >= FIRST_LATE_RUN) return false
+  if (job.type !== 'batch' || job.request.start >= FIRST_LATE_RUN || job.target.isWorld) return false
   const isOwn = ({ target }: Outcome): boolean => JSON.stringify(target.config) === JSON.stringify(job.target.config)
   return outcomes.filter(isOwn).every(({ runs = 0 }) => job.request.start >= runs)
 }

@@ -59,10 +59,10 @@ export class EffectWatch {
       )
     if (this.#answers.size === 0) return
     pool.watch('comparesSteps', {
-      isSelected: (job) => isJudgingJob(job) && (job.type === 'world' ? !hasDiffered(job) : isOpen(job)),
+      isSelected: (job) => isJudgingJob(job) && !job.target.isWorld && (job.type === 'world' ? !hasDiffered(job) : isOpen(job)),
       onAnswer: (job, answer) => {
         // A search that was skipped answers null.
-        if (!isJudgingJob(job) || job.type === 'world' || answer === null) return
+        if (!isJudgingJob(job) || job.type === 'world' || job.target.isWorld || answer === null) return
         const { comparedSteps: compared } = answer as WithComparedSteps
         this.#answers.get(keyOf(job.target))?.push({ type: job.type, start: speculativeStartOf(job), compared })
       },

@@ -26,6 +26,7 @@ export function withEffects(
   const planned = plannedTargets(checkPlan)
   return outcomes.map((outcome, position) => {
     const { target, properties, error, runs, searched, interrupted, isCutShort, direct } = outcome
+    if (outcome.world !== undefined) return outcome
     if (error !== undefined || hasUnexpectedViolation(properties) || properties.some(isSkipped)) return outcome
     const effect = effects.effectOf(target, {
       runsEnd: planned[position]!.plan.start + runs,
@@ -61,7 +62,7 @@ export async function withChanges(
     )
     const hasCosts = results.some((other) => isOfSuite(other) && other.change?.costs.length)
     const mayHaveGained = proved.some(({ inherited }) => inherited?.status === 'not-violated')
-    const isNeedless = isBrief && !mayHaveGained && (hasCosts || changeEffect?.difference === 'none')
+    const isNeedless = outcome.world !== undefined || (isBrief && !mayHaveGained && (hasCosts || changeEffect?.difference === 'none'))
     const request = { target, faults: planned[position]?.plan.faults, proved }
     const change = isNeedless || failed.some(isOfSuite) ? {} : await measureChange(pool, request, stop)
     results.push({ ...outcome, ...change })

@@ -1,6 +1,6 @@
 /**
  * Executes a check, in this order: it replays the saved failures, makes the first search of each suite, and then runs rounds in which
- * every unfinished target gets more work. Generated worlds follow the first two rounds. The order puts what is likeliest to show a bug before what only a pass needs.
+ * every unfinished target gets more work. Generated worlds and raised bounds follow the first two rounds. The order puts what is likeliest to show a bug before what only a pass needs.
  */
 
 import { configName, isGeneral, type Target } from '../loading/targets.js'
@@ -10,9 +10,9 @@ import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 import type { DetailSelector, ViolationsSoFar } from './early-violations.js'
 import { type FirstOutcome, searchSuites } from './first-search/run.js'
-import { breaksContract, endsCheck, endsSuite, hasUnexpectedViolation } from './goal.js'
+import { breaksContract, endsCheck, endsSuite } from './goal.js'
 import type { CheckPlan } from './plan.js'
-import { plannedTargets } from './planned-targets.js'
+import { type PlannedTarget, plannedTargets } from './planned-targets.js'
 import { ProgressCounter } from './progress-counter.js'
 import { countsTowardsVerdict } from './report-context.js'
 import { failsAgain } from './saved-failures/entries.js'
@@ -22,12 +22,14 @@ import { type CheckSession, ScheduledTarget } from './scheduled-target.js'
 import { skippedOutcome } from './skipped.js'
 import type { RoundResult } from './target-check.js'
 import type { TargetOutcome } from './target-outcome.js'
-import { type WorldCheck, type WorldSearch, type WorldTurn, worldSearchesOf } from './worlds/search.js'
+import type { FurtherSearch, WorldCheck, WorldContext, WorldTurn } from './worlds/findings.js'
+import { boundsSearchesOf } from './worlds/raised-search.js'
+import { WorldSearch } from './worlds/search.js'
 
 type ViolationsListener = (violations: ViolationsSoFar) => void
 
 /**
- * Returns the outcomes in the order of the targets, and then those of the generated worlds that failed. Targets run concurrently, but their violations reach `onViolations` in
+ * Returns the outcomes in the order of the targets, and then those of the generated worlds and raised bounds that did not pass. Targets run concurrently, but their violations reach `onViolations` in
  * the order of the rounds and then of the targets, so that the output does not depend on the number of workers.
  * An error ends only its own target. It is thrown at the end, unless that would hide a violation, or the other files of a project.
  */
@@ -61,7 +63,7 @@ export async function checkTargets(
   targets.push(...planned.map((each, position) => new ScheduledTarget(session, each, position)))
 
   const runRoundOf = (due: readonly ScheduledTarget[]) => giveRound(session, due, onViolations)
-  const worlds = worldSearchesOf(checkPlan, { pool, stop, checkWorld: worldCheckOf(pool, stop, selectDetails) })
+  const worlds = furtherSearchesOf(checkPlan, planned, { pool, stop, checkWorld: worldCheckOf(pool, stop, selectDetails) })
   const searchWorlds = (turn: WorldTurn) => giveWorldsTurn(session, worlds, turn)
 
   // A target that is known to fail has its first round at once, which shows the violation and may end its suite.
@@ -79,12 +81,19 @@ export async function checkTargets(
   await runRoundOf(ordered)
   await searchWorlds('rest')
   while (targets.some(({ isOpen }) => isOpen)) await runRoundOf(ordered)
+  await searchWorlds('last')
 
   const outcomes = targets.map(finalOutcomeOf)
-  const failedWorlds = worlds.flatMap(({ failure }) => failure ?? [])
+  const failedWorlds = worlds.flatMap(({ findings }) => findings.result ?? [])
   throwUnlessReported([...outcomes, ...failedWorlds], checkPlan)
   const updated = outcomes.map((outcome, i) => updateAfterCheck(outcome, saved.get(planned[i]!.target) ?? []))
   return [...updated.map((outcome) => worlds.reduce((each, search) => search.addTo(each), outcome)), ...failedWorlds]
+}
+
+function furtherSearchesOf({ worlds }: CheckPlan, planned: readonly PlannedTarget[], context: WorldContext): FurtherSearch[] {
+  if (worlds === undefined) return []
+  const generated = worlds.suites.map((configs) => new WorldSearch(configs, worlds, context))
+  return [...generated, ...boundsSearchesOf(planned, worlds, context)]
 }
 
 export const worldCheckOf =
@@ -94,18 +103,23 @@ export const worldCheckOf =
     return (await checkTargets(pool, alone, stop, () => {}, selectDetails))[0]!
   }
 
-/** Only a suite that would pass gets worlds, or one that violates nothing but lemmas. */
-async function giveWorldsTurn(session: CheckSession, worlds: readonly WorldSearch[], turn: WorldTurn): Promise<void> {
+/** Only a suite that would pass gets worlds and raised bounds, or one that violates nothing but lemmas. */
+async function giveWorldsTurn(session: CheckSession, worlds: readonly FurtherSearch[], turn: WorldTurn): Promise<void> {
   const { targets, checkPlan } = session
   for (const search of worlds) {
     const { lead } = search
     const configs = targets.filter(({ target }) => target.suite === lead.suite && target.caughtBy === null)
-    const outcomes = configs.flatMap(({ result }) => result?.outcome ?? [])
-    const others = [...targets.map(({ result }) => result?.outcome), ...worlds.map(({ failure }) => failure)]
-    if (others.some((each) => each !== undefined && endsCheck(checkPlan.sampling.goal, each.properties))) return
+    const failures = worlds.flatMap(({ findings }) => findings.failure ?? [])
+    const others = [...targets.flatMap(({ result }) => result?.outcome ?? []), ...failures]
+    if (others.some(({ properties }) => endsCheck(checkPlan.sampling.goal, properties))) return
+    const outcomes = [
+      ...configs.flatMap(({ result }) => result?.outcome ?? []),
+      ...failures.filter(({ target }) => target.suite === lead.suite),
+    ]
     if (outcomes.some(({ properties, error }) => error !== undefined || breaksContract(properties))) continue
-    await search.take(turn, { judgesLemmas: !outcomes.some(({ properties }) => hasUnexpectedViolation(properties)) })
-    if (search.failure !== undefined) skipEnded(session, { ...search.failure, target: lead }, targets)
+    await search.take(turn, outcomes)
+    const { failure } = search.findings
+    if (failure !== undefined) skipEnded(session, { ...failure, target: lead }, targets)
   }
 }
 

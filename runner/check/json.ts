@@ -16,7 +16,7 @@ import { breaksContract, endsSuite } from './goal.js'
 import { isCutByViolation, isLevelCutShort, isTargetProved } from './proof.js'
 import { type CheckContext, plannedRuns } from './report-context.js'
 import type {
-  BeyondBoundsOutput,
+  RaisedBoundsOutput,
   CheckOutput,
   CounterexampleOutput,
   FailedWorldOutput,
@@ -24,16 +24,15 @@ import type {
   WorldsOutput,
 } from './result.js'
 import { checkAssumptions, checkEvidence } from './summary.js'
-import type { WorldsOutcome } from './target-outcome.js'
-import { type BeyondBounds, savedFailureFile, type TargetOutcome } from './target-outcome.js'
-import { beyondBoundsCommand } from './wording/beyond-bounds-text.js'
+import type { RaisedBoundsOutcome, WorldsOutcome } from './target-outcome.js'
+import { savedFailureFile, type TargetOutcome } from './target-outcome.js'
 import { guidedCommand } from './wording/commands.js'
 import { furtherLivenessSearch } from './wording/liveness-text.js'
 import { provedScopesOf, scopeCommand, scopeLimits } from './wording/scopes.js'
 import { furtherSearch } from './wording/searched-text.js'
 import { unexercisedJson } from './wording/unexercised.js'
 import { warningsJson } from './wording/warnings.js'
-import { worldCommand, worldNeeds } from './wording/worlds-text.js'
+import { worldCommand, worldNeeds, worldsOptionText } from './wording/worlds-text.js'
 
 export function checkJson(outcomes: readonly TargetOutcome[], context: CheckContext, summary: RunSummary): CheckOutput {
   const notTried = outcomes.flatMap((outcome) => {
@@ -148,7 +147,7 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
     ...(outcome.guided && { guided: outcome.guided }),
     ...(strongest === undefined ? {} : { [STRONGEST_LEVEL_FIELDS[strongest.lattice]]: strongest.levels }),
     ...(first === undefined ? {} : { counterexample: first }),
-    ...(outcome.beyondBounds && { beyondBounds: beyondBoundsJson(outcome.beyondBounds, context) }),
+    ...(outcome.raisedBounds && { raisedBounds: raisedBoundsJson(outcome.raisedBounds, context) }),
     ...(worlds && { worlds: worldsJson(worlds, context) }),
     ...(world && { world: failedWorldJson(outcome) }),
     ...(outcome.error && { error: outcome.error.message }),
@@ -190,19 +189,26 @@ export const worldsJson = (
   ...(advice && { advice: targetJson(advice, context) }),
 })
 
-const failedWorldJson = (outcome: TargetOutcome): FailedWorldOutput => ({
-  needs: worldNeeds(outcome),
-  ...(outcome.world!.isSharedByBase && { sharedByBase: true }),
-  ...commandJson(worldCommand(outcome)),
-})
+function failedWorldJson(outcome: TargetOutcome): FailedWorldOutput {
+  const { raised } = outcome.target
+  const option = worldsOptionText(outcome)
+  return {
+    needs: worldNeeds(outcome),
+    ...(raised && { raised }),
+    ...(option !== undefined && { option }),
+    ...(outcome.world!.isSharedByBase && { sharedByBase: true }),
+    ...commandJson(worldCommand(outcome)),
+  }
+}
 
-export const beyondBoundsJson = (found: BeyondBounds, context: CheckContext): BeyondBoundsOutput => ({
-  raised: found.raised,
-  counterexamples: [...found.outcome.counterexamples.keys()].map(
-    (name) => counterexampleJson(found.outcome, name, context)!,
-  ),
-  ...(found.error !== undefined && { error: found.error }),
-  ...commandJson(beyondBoundsCommand(found, context.seed)),
+export const raisedBoundsJson = (
+  { runs, bounds, interrupted, advice }: RaisedBoundsOutcome,
+  context: CheckContext,
+): RaisedBoundsOutput => ({
+  runs,
+  bounds,
+  ...(interrupted !== undefined && { interrupted }),
+  ...(advice && { advice: targetJson(advice, context) }),
 })
 
 /** Reports the search that followed the runs. */

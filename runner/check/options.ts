@@ -143,6 +143,8 @@ export interface CheckFlags extends FlagsOf<typeof CHECK_OPTIONS> {
   readonly expectationsOnly?: boolean
   /** Each property is a test of its own, which needs its result even if another is violated. */
   readonly testsEachProperty?: boolean
+  /** Leave out generated worlds and raised bounds, because other tests of the suite have them. */
+  readonly skipsWorlds?: boolean
   /** The only output is the text report, so a counterexample that it leaves out is not needed. */
   readonly isTextOnly?: boolean
   /** The files that folders and patterns among the targets were expanded to. */

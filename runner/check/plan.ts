@@ -31,7 +31,7 @@ export interface CheckPlan {
   readonly usesDatabase: boolean
   /** See `CheckFlags`. */
   readonly isTextOnly?: boolean | undefined
-  /** Absent if the flags ask for particular configurations or runs. */
+  /** The generated worlds and the raised bounds. Absent in the overview, and for a single run. */
   readonly worlds?: WorldsPlan | undefined
   /** In a merge, what the shards found, by the index of the target. */
   readonly shardFindings?: ReadonlyMap<number, ShardFindings> | undefined

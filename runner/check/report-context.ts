@@ -13,7 +13,7 @@ export interface CheckContext
   extends Pick<SamplingPlan, 'seed' | 'depth' | 'runs' | 'scheduler'>,
     Partial<Pick<SamplingPlan, 'faults' | 'goal' | 'guided' | 'quick'>>,
     Pick<CheckPlan, 'checkFiles'>,
-    Partial<Pick<CheckPlan, 'groups'>> {
+    Partial<Pick<CheckPlan, 'groups' | 'worlds'>> {
   /** Files that traces were written to, by outcome and property. Outcomes are added as they become final. */
   readonly files: ReadonlyMap<TargetOutcome, ReadonlyMap<string, string>>
   /** Whether the exit code reflects expectations rather than the verdict. */
@@ -21,7 +21,7 @@ export interface CheckContext
 }
 
 export function checkContextOf(
-  { sampling, isOverview, groups, checkFiles }: CheckPlan,
+  { sampling, isOverview, groups, checkFiles, worlds }: CheckPlan,
   { expected }: CheckFlags,
   files: CheckContext['files'],
 ): CheckContext {
@@ -29,6 +29,7 @@ export function checkContextOf(
     ...sampling,
     groups,
     checkFiles,
+    worlds,
     files,
     isByExpectation: isOverview || expected === true,
   }

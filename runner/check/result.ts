@@ -89,11 +89,11 @@ export interface TargetOutput {
   readonly unexercised?: readonly Unexercised[]
   /** The first counterexample; for a planted bug, that of the property that must catch it. */
   readonly counterexample?: CounterexampleOutput
-  /** Present if the configuration is proved, but fails with higher bounds. It does not affect the verdict. */
-  readonly beyondBounds?: BeyondBoundsOutput
+  /** Present if the configuration was also checked with higher bounds, unless that failed the check. */
+  readonly raisedBounds?: RaisedBoundsOutput
   /** In the first configuration of a suite: the generated worlds, unless one of them failed the check. */
   readonly worlds?: WorldsOutput
-  /** Present if this target is a generated world that has failed. Such targets come last. */
+  /** Present if this target is a generated world, or a configuration with raised bounds, that has not passed. Such targets come last. */
   readonly world?: FailedWorldOutput
   /** What a variant or an edited copy gained and cost. Absent if it has failed, or nothing was found to differ. */
   readonly change?: ChangeOutput
@@ -142,14 +142,14 @@ export interface TargetOutput {
   readonly saved?: readonly SavedFailure[]
 }
 
-export interface BeyondBoundsOutput {
-  /** The bounds that were raised by one, with their new values. */
-  readonly raised: Readonly<Record<string, number>>
-  readonly counterexamples: readonly CounterexampleOutput[]
-  /** The model's error with those bounds, such as a handler that threw, if there is no counterexample. */
-  readonly error?: string
-  /** Checks the configuration with those bounds. Absent for suite objects. */
-  readonly command?: string
+export interface RaisedBoundsOutput {
+  readonly runs: number
+  /** The highest value of each bound that was raised. */
+  readonly bounds: Readonly<Record<string, number>>
+  /** Why the work ended early, if it did. */
+  readonly interrupted?: string
+  /** A failure that the shipped base has too. It does not affect the verdict. */
+  readonly advice?: TargetOutput
 }
 
 export interface WorldsOutput {
@@ -158,14 +158,18 @@ export interface WorldsOutput {
   readonly largest: { readonly nodes: number; readonly operations: number; readonly faults: number }
   /** Why they ended early, if they did. */
   readonly interrupted?: string
-  /** A world whose failure does not affect the verdict. */
+  /** A world in which the shipped base fails too. It does not affect the verdict. */
   readonly advice?: TargetOutput
 }
 
 export interface FailedWorldOutput {
   /** What it has that no named configuration has, such as `4 participants`. Empty if only its combination is new. */
   readonly needs: readonly string[]
-  /** Present if the base of a variant or a copy fails there too. */
+  /** Present for raised bounds: the configuration that they come from, and their values. */
+  readonly raised?: { readonly config: string | object; readonly bounds: Readonly<Record<string, number>> }
+  /** The option of the suite that rules it out, as code. Absent if it needs nothing beyond a named configuration. */
+  readonly option?: string
+  /** Present if the shipped base fails there too. */
   readonly sharedByBase?: true
   /** Repeats the failure. Absent for suite objects. */
   readonly command?: string

@@ -1,6 +1,6 @@
 /**
  * The implementation of `check` that the command line, the library and the Vitest adapter share. It plans the check,
- * has the targets checked, adds what is only reported (violations beyond the bounds, and the effects of a change), and
+ * has the targets checked, adds what is only reported (the effects of a change), and
  * saves the traces. It prints no report: each caller follows the check through a `CheckObserver`, and presents the
  * result itself.
  */
@@ -11,7 +11,6 @@ import type { RunProgress } from '../options/types.js'
 import type { RunSummary } from '../summary/index.js'
 import type { WorkerPool } from '../workers/pool.js'
 import { withinLimit } from '../workers/within-limit.js'
-import { withBeyondBounds } from './beyond-bounds.js'
 import { withChanges, withEffects } from './changes.js'
 import { checkTargets } from './check-targets.js'
 import type { DetailSelector, ViolationsSoFar } from './early-violations.js'
@@ -20,7 +19,7 @@ import { type CheckPlan, checkPlan } from './plan.js'
 import { type CheckContext, checkContextOf } from './report-context.js'
 import { isSkippedByBail } from './skipped.js'
 import { summariseCheck } from './summary.js'
-import type { TargetOutcome } from './target-outcome.js'
+import { type TargetOutcome, uncountedFailuresOf } from './target-outcome.js'
 import { type Witnesses, witnessesOf } from './witnesses.js'
 
 export interface CheckObserver {
@@ -74,15 +73,11 @@ export function runCheck(
     const checked = await checkTargets(pool, plan, stop, onProgress, details, onEarly)
     effects.end()
     const declared = withEffects(effects, plan, checked)
-    const probed = await withBeyondBounds(pool, plan, declared, stop)
-    const outcomes = showsChanges ? await withChanges(pool, plan, probed, stop) : probed
+    const outcomes = showsChanges ? await withChanges(pool, plan, declared, stop) : declared
     for (const outcome of outcomes) files.set(outcome, save(outcome))
-    // A violation beyond the bounds is not a failure of the check, so it is kept out of the database of saved failures.
-    // The next check would replay it within the declared bounds, not the raised ones that it needs. Nor is a world that
-    // is only advice saved there.
-    const saveBeyond = traceSaver({ ...flags, isOverview: false, database: false })
-    for (const { beyondBounds, worlds } of outcomes)
-      for (const advice of [beyondBounds?.outcome, worlds?.advice]) if (advice) files.set(advice, saveBeyond(advice))
+    // A failure that does not count is kept out of the database of saved failures, whose replay would count.
+    const saveUncounted = traceSaver({ ...flags, isOverview: false, database: false })
+    for (const advice of outcomes.flatMap(uncountedFailuresOf)) files.set(advice, saveUncounted(advice))
     const hasBailed = outcomes.some(({ properties }) => properties.some(isSkippedByBail))
     const witnesses: Witnesses =
       flags.report === undefined || hasBailed ? new Map() : await witnessesOf(pool, plan, outcomes, stop)

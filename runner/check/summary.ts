@@ -15,8 +15,7 @@ import {
 import { isPassProved, proofConditionOf } from './proof.js'
 import { type CheckContext, countsTowardsVerdict } from './report-context.js'
 import { isSkipped, isTargetSkipped } from './skipped.js'
-import type { TargetOutcome } from './target-outcome.js'
-import { beyondBoundsText } from './wording/beyond-bounds-text.js'
+import { type TargetOutcome, uncountedFailuresOf } from './target-outcome.js'
 import { provedScopesOf } from './wording/scopes.js'
 import { failedWorldText } from './wording/worlds-text.js'
 
@@ -30,8 +29,7 @@ export function summariseCheck(
     isExemptFromVerdict: !isOverview && !countsTowardsVerdict(outcome.target, context),
     isSkipped: isTargetSkipped(outcome),
     evidence: checkEvidence(outcome),
-    failsInWorld: outcome.worlds?.advice && failedWorldText(outcome.worlds.advice),
-    failsBeyondBounds: outcome.beyondBounds && [beyondBoundsText(outcome.beyondBounds)],
+    failsInWorlds: uncountedFailuresOf(outcome).map(failedWorldText),
   }))
   return summariseIn(context, results)
 }

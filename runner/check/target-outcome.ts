@@ -43,26 +43,26 @@ export interface TargetAssessment extends TargetVerdicts, TargetEvidence, RunTot
   readonly target: Target
 }
 
-/** A check of a configuration with some of its bounds raised by one. It has no bearing on the verdicts. */
-export interface BeyondBounds {
-  /** The bounds that were raised, with their new values. */
-  readonly raised: Readonly<Record<string, number>>
-  /** All overrides of the budgets, as `--faults` takes them. */
-  readonly faults: Readonly<Record<string, number>>
-  readonly outcome: TargetOutcome
-  /** The model's error, if the check ended with one and found no violation. */
-  readonly error?: string
+/** The work on a configuration with its bounds raised. */
+export interface RaisedBoundsOutcome {
+  readonly runs: number
+  /** The highest value of each bound that was raised. */
+  readonly bounds: Readonly<Record<string, number>>
+  /** Why it ended early, if it did. */
+  readonly interrupted?: string | undefined
+  /** The check of a failure that the shipped base has too. It has no bearing on the verdicts. */
+  readonly advice?: TargetOutcome | undefined
 }
 
-/** How the check of a generated world is repeated, and what it has that the named configurations lack. */
+/** How the check of a generated world, or with raised bounds, is repeated, and what it has that the named configurations lack. */
 export interface FailedWorld {
   readonly seed: number
-  /** Absent if a saved failure was replayed. */
+  /** Absent if a search found the failure, or a saved one was replayed. */
   readonly path: number | undefined
   readonly depth: number
-  /** The fields of the smallest world that was found to fail. */
-  readonly smallest: Readonly<Record<string, unknown>>
-  /** Set if the base of a variant or a copy fails there too. */
+  /** The fields of the smallest world that was found to fail. Absent for raised bounds. */
+  readonly smallest?: Readonly<Record<string, unknown>>
+  /** Set if the shipped base fails there too. */
   readonly isSharedByBase?: true
 }
 
@@ -77,7 +77,7 @@ export interface WorldsOutcome {
   readonly largest: WorldSize
   /** Why they ended early, if they did. */
   readonly interrupted?: string | undefined
-  /** The check of a world whose failure has no bearing on the verdicts. */
+  /** The check of a world in which the shipped base fails too. It has no bearing on the verdicts. */
   readonly advice?: TargetOutcome | undefined
 }
 
@@ -87,13 +87,19 @@ export interface TargetOutcome extends TargetAssessment, TargetNotes, AdvisedOut
   readonly changeEffect?: ChangeEffect
   /** The smaller scopes in which a step differed from the base's. Absent unless all were compared. */
   readonly differingScopes?: readonly Budgets[] | undefined
-  /** Present if the target was proved, and fails with higher bounds. */
-  readonly beyondBounds?: BeyondBounds
+  /** Present if the target's bounds were raised, unless that has failed its suite. */
+  readonly raisedBounds?: RaisedBoundsOutcome
   /** Present in the first configuration of a suite that got generated worlds. */
   readonly worlds?: WorldsOutcome
-  /** Present if the target is a generated world. */
+  /** Present if the target is a generated world, or has raised bounds. */
   readonly world?: FailedWorld
 }
+
+/** The failures in worlds and with raised bounds that do not count, because the shipped base has them too. */
+export const uncountedFailuresOf = (searched: {
+  readonly worlds?: WorldsOutcome | undefined
+  readonly raisedBounds?: RaisedBoundsOutcome | readonly RaisedBoundsOutcome[] | undefined
+}): TargetOutcome[] => [searched.worlds, searched.raisedBounds].flat().flatMap((each) => each?.advice ?? [])
 
 export const allProperties = ({ properties, notSampled = [] }: Target): AnyProperty[] => [...properties, ...notSampled]
 

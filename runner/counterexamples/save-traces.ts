@@ -76,11 +76,11 @@ export function traceSaver(
   }
 }
 
-/** The next check finds a generated world by its mark, since the suite does not name it. */
-const entryOf = (trace: Trace, { isWorld }: Outcome['target']): Trace => ({
+/** The next check finds a generated world, or raised bounds, by this mark, since the suite names neither. */
+const entryOf = (trace: Trace, { isWorld, raised }: Outcome['target']): Trace => ({
   ...trace,
   modelFile: relativeTo(DATABASE_FOLDER, trace.modelFile),
-  ...(isWorld && { origin: { ...trace.origin, world: true } }),
+  ...(isWorld && { origin: { ...trace.origin, ...(raised ? { raised } : { world: true }) } }),
 })
 
 /** Returns the path, relative to the working directory. */

@@ -27,6 +27,7 @@ import {
   suiteWarnings,
 } from '../../properties/internal.js'
 import { propertyTitle } from '../../traces/index.js'
+import type { RaisedBounds } from '../../traces/index.js'
 import type { TargetFlags } from '../options/across-commands.js'
 import { currentEnvironment } from '../platform/environment.js'
 import { UsageError, unknownName } from '../platform/errors.js'
@@ -64,19 +65,24 @@ export interface Target {
   readonly replacedBudgets?: FaultBudgets
   /** Operations that replace the protocol's workload. */
   readonly workload?: WorkloadJson
-  /** Set if `config` was generated, and not named by the suite or the user. */
+  /** Set if the check has made up the configuration or its bounds, and neither the suite nor the user named them. */
   readonly isWorld?: true
+  /** Present if its bounds are raised: the configuration that it comes from, and the new values. */
+  readonly raised?: RaisedBounds
 }
 
 export const exhaustiveScopesOf = ({ suite, inheritedScopes }: Target): readonly Exhaustive[] =>
   inheritedScopes ?? suite.exhaustive ?? []
 
-export const configName = ({
+export function configName({
   config,
   exhaustive,
   isWorld,
-}: Pick<Target, 'config' | 'exhaustive' | 'isWorld'>): string =>
-  exhaustive?.name ?? (isWorld ? 'generated world' : textOrJson(config))
+  raised,
+}: Pick<Target, 'config' | 'exhaustive' | 'isWorld' | 'raised'>): string {
+  if (raised !== undefined) return `${textOrJson(raised.config)} with raised bounds`
+  return exhaustive?.name ?? (isWorld ? 'generated world' : textOrJson(config))
+}
 
 /** A general configuration has concurrent clients and every fault, and nothing in it is scripted. */
 export const isGeneral = ({ config }: Pick<Target, 'config'>): boolean =>

@@ -13,6 +13,8 @@ export interface WireTarget {
   readonly config: string | object
   readonly faults: FaultBudgets
   readonly workload?: Target['workload']
+  /** Set for a generated world, and for raised bounds. Such a job is no part of the work on a configuration of the check. */
+  readonly isWorld?: true
   /** Raises the clock's horizon to this tick. */
   readonly lastTick?: number | undefined
   /** Name of the scheduler. */
@@ -24,12 +26,13 @@ export interface WireTarget {
 
 /** `scheduler` may be omitted for jobs that do not sample. */
 export function wireTarget(target: Target, faults: FaultBudgets, scheduler = schedulerDefault.name): WireTarget {
-  const { reference, config, workload, properties } = target
+  const { reference, config, workload, properties, isWorld } = target
   return {
     reference,
     config,
     faults: applicableFaults(target, faults),
     ...(workload && { workload }),
+    ...(isWorld && { isWorld }),
     scheduler,
     properties: properties.map(({ name }) => name),
   }

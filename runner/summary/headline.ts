@@ -35,7 +35,6 @@ export function summaryHeadline(summary: RunSummary): Headline {
       ? []
       : [`Unknown: ${listed(undecided)} ${undecided.length === 1 ? 'has' : 'have'} neither passed nor failed.`]),
   ]
-  const beyond = beyondBoundsTexts(summary)
   const [title = 'Unknown.', ...notes] = summary.status === 'passed' ? [passedText(summary)] : problems
   const undeclared = summary.targets.filter((each) => each.undeclared.length > 0)
   const unjudged =
@@ -48,7 +47,6 @@ export function summaryHeadline(summary: RunSummary): Headline {
       ...undeclaredUnknownTexts(summary),
       ...harmlessBugTexts(summary),
       ...uncheckedCatcherTexts(summary),
-      ...beyond,
       ...summary.inWorlds.map(
         (text) => `Not counted: ${text} To make it count, add that world to the model's configs.`,
       ),
@@ -143,13 +141,6 @@ function undeclaredUnknownTexts({ status, targets }: RunSummary): string[] {
   if (status !== 'passed' || titles.length === 0) return []
   const subject = titles.length === 1 ? `'${titles[0]}' is` : `${count(titles.length, 'property')} are`
   return [`No expectation, so not counted: ${subject} unknown.`]
-}
-
-function beyondBoundsTexts({ status, beyondBounds: [first, ...others] }: RunSummary): string[] {
-  if (first === undefined) return []
-  const more = others.length === 0 ? '' : `, and ${count(others.length, 'more configuration')} failed too`
-  const lead = status === 'passed' ? 'The model passes, but fails' : 'The model also fails'
-  return [`${lead} beyond the declared bounds: ${first}${more}.`]
 }
 
 /** Tells a proof from a sample, and from a search that hit its limit. */

@@ -67,9 +67,7 @@ export interface RunSummary {
   readonly caughtBugs: number
   /** For each target other than a planted bug. */
   readonly evidence: readonly PassEvidence[]
-  /** One clause for each target that fails beyond its declared bounds. They do not affect the status. */
-  readonly beyondBounds: readonly string[]
-  /** The same for generated worlds, as sentences. */
+  /** Sentences on the failures in worlds and with raised bounds that a shipped base has too. They do not affect the status. */
   readonly inWorlds: readonly string[]
   /** Whether every unexpected failure is that of a lemma. `onlyLemmas` is present if the contract was checked too. */
   readonly failsByLemmas: boolean
@@ -131,8 +129,7 @@ export function summarise(
     caughtBugs: results.filter(({ target, properties }) =>
       properties.some(({ name, verdict }) => name === target.caughtBy && verdict === 'invalid'),
     ).length,
-    beyondBounds: results.flatMap(({ failsBeyondBounds }) => failsBeyondBounds ?? []),
-    inWorlds: results.flatMap(({ failsInWorld }) => failsInWorld ?? []),
+    inWorlds: results.flatMap(({ failsInWorlds }) => failsInWorlds ?? []),
   }
 }
 

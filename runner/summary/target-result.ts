@@ -46,9 +46,7 @@ export interface TargetResult {
   readonly isExemptFromVerdict?: boolean
   /** Whether a violation ended the work before this target had a result. */
   readonly isSkipped?: boolean
-  /** For each configuration that fails with higher bounds, a clause that says how. */
-  readonly failsBeyondBounds?: readonly string[] | undefined
   readonly worlds?: { readonly hasDiffered: boolean } | undefined
-  /** Sentences on a generated world whose failure changes no verdict. */
-  readonly failsInWorld?: string | undefined
+  /** Sentences on each world, or configuration with raised bounds, whose failure changes no verdict. */
+  readonly failsInWorlds?: readonly string[]
 }

@@ -32,7 +32,7 @@ function fieldText(trace: Trace, field: keyof Trace): string {
     case 'lasso':
       return JSON.stringify(orderFields(trace.lasso ?? { start: 0 }, ['start', 'view']))
     case 'origin':
-      return JSON.stringify(orderFields(trace.origin, ['seed', 'run', 'steps', 'by', 'world', 'script']))
+      return JSON.stringify(orderFields(trace.origin, ['seed', 'run', 'steps', 'by', 'world', 'raised', 'script']))
     default:
       return JSON.stringify(trace[field])
   }

@@ -12,6 +12,7 @@ export { type ScenarioPins, ScenarioSpace } from './space.js'
 export { type ScenarioSummary, summariseScenarios, type VariedProperty } from './tally.js'
 export {
   failsToo,
+  type SharedFailure,
   WorldChecker,
   type WorldRequest,
   type WorldResult,

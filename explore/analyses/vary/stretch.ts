@@ -9,7 +9,7 @@ import type * as fc from 'fast-check'
 import { RECOVERIES, STOPPING_FAULTS } from '../../../kernel/base/events/index.js'
 import { samplesOf } from '../../../kernel/index.js'
 import type { Cluster } from '../../../kernel/system/index.js'
-import { isWithinLimits } from '../../../properties/kinds/world-limits/index.js'
+import { isWithinBounds, isWithinLimits } from '../../../properties/kinds/world-limits/index.js'
 import { listRemedies } from '../advice/advisor.js'
 import { drawWorkload, isSeries, longerSeries } from './long-lists.js'
 import { nodesNamedIn, peersOf, renameNodes } from './node-names.js'
@@ -185,7 +185,8 @@ class WorldDraft {
 
   #candidate(config: Config) {
     const cluster = isWithinLimits(config, this.space.limits) ? this.#build(config) : undefined
-    return cluster && { config, cluster, promises: this.space.promisesIn(this.space.differenceOf(config)) }
+    if (cluster === undefined || !isWithinBounds(this.space.suite, cluster.budgets)) return undefined
+    return { config, cluster, promises: this.space.promisesIn(this.space.differenceOf(config)) }
   }
 
   #build(config: Config): Cluster | undefined {

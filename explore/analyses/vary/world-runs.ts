@@ -43,9 +43,10 @@ export class WorldRuns {
     private readonly properties: readonly AnyProperty[],
     config: string | object,
     private readonly depth: number,
+    faults?: Readonly<Record<string, number>>,
   ) {
     // The check that repeats a failure has the guards, and the named configurations have had them too.
-    this.sampler = new Sampler(protocol, properties, { config, checkPurity: false })
+    this.sampler = new Sampler(protocol, properties, { config, ...(faults && { faults }), checkPurity: false })
   }
 
   /** A step is one unit, and a call of a handler whose result was not cached is several more. */

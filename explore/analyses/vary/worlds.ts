@@ -8,6 +8,9 @@ import { withDefaultSettings } from '../../../kernel/base/index.js'
 import { type AnyProtocol, catchModelError, ModelError } from '../../../kernel/index.js'
 import type { Cluster } from '../../../kernel/system/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
+import type { Trace } from '../../../traces/index.js'
+import { reproduceRun } from '../../following/reproduce.js'
+import { storedRunOfTrace } from '../../following/stored-run.js'
 import { FAST_CHECK_SETTINGS } from '../../random/sample/fast-check-settings.js'
 import { failureIn, type ShrunkWorld, shrinkWorld, type WorldFailure } from './shrink-world.js'
 import { smallerWorlds } from './smaller-worlds.js'
@@ -84,16 +87,29 @@ class Worlds extends fc.Arbitrary<Config> {
   }
 }
 
-/** Whether another protocol, such as the base of a variant, has the failure too. `property` is its version of the violated one. */
+/** A failure that another protocol may have too. */
+export interface SharedFailure extends Omit<WorldFailure, 'property'> {
+  readonly depth: number
+  readonly faults?: Readonly<Record<string, number>> | undefined
+  /** The counterexample, if there is one yet. Random runs would seldom repeat one that a search found. */
+  readonly trace?: Trace | undefined
+}
+
+/**
+ * Whether another protocol, such as the base of a variant, has the failure too. `property` is its version of the violated one, and
+ * is absent if the failure is an error.
+ */
 export function failsToo(
   protocol: AnyProtocol,
-  property: AnyProperty,
-  { config, seed, path }: WorldFailure,
-  depth: number,
+  property: AnyProperty | undefined,
+  { config, faults, seed, path, depth, trace }: SharedFailure,
 ): boolean {
-  const runs = catchModelError(() => new WorldRuns(protocol, [property], config, depth))
+  const runs = catchModelError(() => new WorldRuns(protocol, property ? [property] : [], config, depth, faults))
   if (runs instanceof ModelError) return false
-  return (runs.runAt(seed, path) ?? runs.sample(seed, WORK.base))?.property !== undefined
+  const { system, judge } = runs.sampler
+  if (trace && property && reproduceRun(storedRunOfTrace(trace, system), property, judge).type === 'reproduced') return true
+  const found = runs.runAt(seed, path) ?? runs.sample(seed, runs.work + WORK.base)
+  return found !== undefined && found.property === property
 }
 
 export class WorldChecker {

@@ -6,7 +6,8 @@
 
 import { basename, resolve } from 'node:path'
 import { noSuchName } from '../../../kernel/base/index.js'
-import { canonicalText, type Json, protocolName, toJson } from '../../../kernel/index.js'
+import { type Budgets, canonicalText, catchModelError, type Json, ModelError, protocolName, toJson } from '../../../kernel/index.js'
+import { buildCluster } from '../../../kernel/system/index.js'
 import type { Suite } from '../../../properties/index.js'
 import { isAssertionsProperty } from '../../../properties/internal.js'
 import { findViolatedSuite } from '../../loading/suite-of-trace.js'
@@ -39,7 +40,7 @@ export async function matchTarget(entry: DatabaseEntry, targets: readonly Target
       candidate.reference.file === file &&
       candidate.protocol.name === trace.protocol &&
       candidate.protocol.variant === trace.variant &&
-      isConfigOf(candidate, entry) &&
+      isSettingOf(candidate, entry) &&
       (isAssertionsProperty(candidate.suite, trace.property.name) ||
         allProperties(candidate).some(({ name }) => name === trace.property.name)),
   )
@@ -54,7 +55,7 @@ function nameMismatch({ file, trace }: DatabaseEntry, targets: readonly Target[]
     target.properties.map(({ name }) => traceName(target.name, configName(target), name)),
   )
   const claimed = [fileName, fileName.replace(/-\d+$/, '')].find((name) => named.includes(name))
-  if (claimed === undefined || config.name === null) return undefined
+  if (claimed === undefined || config.name === null || trace.origin.raised !== undefined) return undefined
   const own = traceName(protocolName({ name: protocol, variant }), config.name, property.name)
   return own === claimed || own === fileName
     ? undefined
@@ -96,6 +97,20 @@ function unknownField(value: Json, { protocol }: Suite): { got: string; known: s
   if (typeof value !== 'object' || value === null) return { got: JSON.stringify(value), known }
   const got = Object.keys(value).find((field) => !known.includes(field))
   return got === undefined ? undefined : { got, known }
+}
+
+export const isSameConfig = (one: string | object, other: string | object): boolean =>
+  canonicalText(toJson(one)) === canonicalText(toJson(other))
+
+/** A failure that needs raised bounds belongs to any target of its configuration that has them, also if the user has raised them. */
+function isSettingOf(target: Target, entry: DatabaseEntry): boolean {
+  const { raised } = entry.trace.origin
+  if (raised === undefined) return target.raised === undefined && isConfigOf(target, entry)
+  const { protocol, config, replacedBudgets: faults } = target
+  if (!isSameConfig(raised.config, target.raised?.config ?? config) && (target.isWorld || !isConfigOf(target, entry))) return false
+  const cluster = catchModelError(() => buildCluster(protocol, { config, ...(faults && { faults }) }))
+  if (cluster instanceof ModelError) return false
+  return Object.entries(raised.bounds).every(([name, value]) => cluster.budgets[name as keyof Budgets] >= value)
 }
 
 function isConfigOf({ config, protocol }: Target, { trace }: DatabaseEntry): boolean {

@@ -6,10 +6,9 @@
 import { isUnexpected } from '../../../explore/analyses/vary/index.js'
 import { DEPTH_DEFAULT, schedulerDefault } from '../../../explore/index.js'
 import { textOrJson } from '../../../kernel/base/index.js'
-import { configName } from '../../loading/targets.js'
 import { currentEnvironment } from '../../platform/environment.js'
 import { shellCommand } from '../../platform/shell-command.js'
-import { beyondBoundsJson, checkJson, summaryJson, worldsJson } from '../json.js'
+import { checkJson, raisedBoundsJson, summaryJson, worldsJson } from '../json.js'
 import type { CheckOutput } from '../result.js'
 import { commandForTarget } from '../wording/commands.js'
 import type { ScenarioFailureOutput, VariedOutput } from './result.js'
@@ -35,7 +34,7 @@ export function varyJson({ outcomes, context, summary }: VaryRun): CheckOutput {
 }
 
 function variedJson(outcome: VaryOutcome, context: VaryContext): VariedOutput {
-  const { target, summary, failure, beyondBounds = [] } = outcome
+  const { target, summary, failure, raisedBounds = [] } = outcome
   const { seed, depth, plan } = context
   const isCommandKnown = currentEnvironment().inMemory === undefined
   return {
@@ -46,12 +45,7 @@ function variedJson(outcome: VaryOutcome, context: VaryContext): VariedOutput {
     ...summary,
     ...(outcome.changeEffect && { changeEffect: outcome.changeEffect }),
     ...(outcome.worlds && { worlds: worldsJson(outcome.worlds, context) }),
-    ...(beyondBounds.length > 0 && {
-      beyondBounds: beyondBounds.map((each) => ({
-        config: configName(each.outcome.target),
-        ...beyondBoundsJson(each, context),
-      })),
-    }),
+    ...(raisedBounds.length > 0 && { raisedBounds: raisedBounds.map((each) => raisedBoundsJson(each, context)) }),
     ...(failure && {
       failure: {
         scenario: failure.index,

@@ -13,7 +13,7 @@ import { selectedNames, selectorFor } from '../../loading/property-selection.js'
 import type { Target } from '../../loading/targets.js'
 import { UsageError, unknownName } from '../../platform/errors.js'
 import { THOROUGH_FACTOR } from '../budgets.js'
-import type { CheckFlags } from '../options.js'
+import { type CheckFlags, RUNS_DEFAULT } from '../options.js'
 import { type CheckPlan, checkPlan } from '../plan.js'
 import { type PlannedTarget, plannedTargets } from '../planned-targets.js'
 import { type WorldsPlan, worldsPlan } from '../worlds/plan.js'
@@ -32,14 +32,13 @@ export interface VaryPlan {
   readonly runs: number
   /** The plan of a check of one run, which turns a failing scenario into a counterexample. */
   readonly reproduction: CheckPlan
-  /** The named configurations with their default budgets. Those that are proved at once are also tried beyond their bounds. */
+  /** The named configurations with their default budgets. Scenarios keep the declared bounds, so these are tried with higher ones. */
   readonly named: readonly PlannedTarget[]
-  /** The larger worlds, which follow the scenarios as in an ordinary check. */
+  /** The larger worlds and the raised bounds, which follow the scenarios as in an ordinary check. */
   readonly worlds: WorldsPlan | undefined
 }
 
-export const SCENARIOS_DEFAULT = 100
-const EFFORT = { scenarios: SCENARIOS_DEFAULT, runs: 200 }
+const EFFORT = { scenarios: 100, runs: 200 }
 const OVERVIEW_EFFORT = { scenarios: 30, runs: 50 }
 
 export async function varyPlan(words: readonly string[], flags: CheckFlags): Promise<VaryPlan> {
@@ -69,11 +68,12 @@ export async function varyPlan(words: readonly string[], flags: CheckFlags): Pro
   }
   const whole = reproduction.isOverview ? undefined : await checkPlan(words, rest)
   const isVaried = (each: AnyProperty): boolean => targets.some(({ properties }) => properties.includes(each))
-  const groups = whole?.groups.map((group) => ({
-    ...group,
-    targets: group.targets.map((each) => ({ ...each, properties: each.properties.filter(isVaried) })),
-  }))
+  const narrowed = (each: Target): Target => ({ ...each, properties: each.properties.filter(isVaried), notSampled: [], scripts: [] })
+  const groups = whole?.groups.map((group) => ({ ...group, targets: group.targets.map(narrowed) }))
   const effort = reproduction.isOverview ? OVERVIEW_EFFORT : EFFORT
+  // Worlds scale with the runs of an ordinary check, whose default stands for the default scenarios and their runs.
+  const asked = ((scenarios ?? EFFORT.scenarios) * (runs ?? EFFORT.runs)) / (EFFORT.scenarios * EFFORT.runs)
+  const scaled = (scenarios ?? runs) === undefined ? flags : { ...flags, runs: Math.ceil(asked * RUNS_DEFAULT) }
   return {
     targets,
     start: 0,
@@ -81,8 +81,8 @@ export async function varyPlan(words: readonly string[], flags: CheckFlags): Pro
       (scenarios ?? effort.scenarios / (flags.quick ? THOROUGH_FACTOR : 1)) * (flags.thorough ? THOROUGH_FACTOR : 1),
     runs: runs ?? effort.runs,
     reproduction,
-    named: whole === undefined ? [] : plannedTargets(whole),
-    worlds: groups && worldsPlan(flags, groups),
+    named: whole && groups ? plannedTargets({ ...whole, groups }) : [],
+    worlds: groups && worldsPlan(scaled, groups),
   }
 }
 

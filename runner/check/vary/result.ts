@@ -2,7 +2,7 @@
 import type { ScenarioSummary } from '../../../explore/analyses/vary/index.js'
 import type { Json } from '../../../kernel/index.js'
 import type { ChangeEffect } from '../../change/result.js'
-import type { BeyondBoundsOutput, WorldsOutput } from '../result.js'
+import type { RaisedBoundsOutput, WorldsOutput } from '../result.js'
 
 export interface VariedOutput extends ScenarioSummary {
   /** `protocol` or `protocol/variant`. */
@@ -17,8 +17,8 @@ export interface VariedOutput extends ScenarioSummary {
   readonly changeEffect?: ChangeEffect
   /** The larger worlds that followed the scenarios. One that fails the check is among `targets` instead. */
   readonly worlds?: WorldsOutput
-  /** The named configurations that fail with higher bounds. They do not affect the verdict. */
-  readonly beyondBounds?: readonly (BeyondBoundsOutput & { readonly config: string })[]
+  /** For each named configuration that was checked with higher bounds. One that fails the check is among `targets` instead. */
+  readonly raisedBounds?: readonly RaisedBoundsOutput[]
 }
 
 export interface ScenarioFailureOutput {

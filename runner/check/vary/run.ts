@@ -10,7 +10,7 @@ import type { WorkerPool } from '../../workers/pool.js'
 import { withinLimit } from '../../workers/within-limit.js'
 import type { CheckFlags } from '../options.js'
 import { type CheckContext, checkContextOf } from '../report-context.js'
-import type { TargetOutcome } from '../target-outcome.js'
+import { type TargetOutcome, uncountedFailuresOf } from '../target-outcome.js'
 import { searchWorlds } from '../worlds/alone.js'
 import { type VaryPlan, varyPlan } from './plan.js'
 import { type VaryOutcome, varyScenarios } from './scenarios.js'
@@ -55,10 +55,9 @@ export function runVary(
     for (const target of plan.targets) {
       const varied = await varyScenarios(pool, target, plan, stop, addScenario, new EffectWatch(pool, [target]))
       const getsWorlds = target.caughtBy === null && varied.failure === undefined && varied.interrupted === undefined
-      const outcome = { ...varied, ...(getsWorlds && (await searchWorlds(pool, target.suite, plan.worlds, stop))) }
-      for (const checked of [outcome.failure?.outcome, outcome.failedWorld, outcome.worlds?.advice])
+      const outcome = { ...varied, ...(getsWorlds && (await searchWorlds(pool, target.suite, plan, stop))) }
+      for (const checked of [outcome.failure?.outcome, outcome.failedWorld, ...uncountedFailuresOf(outcome)])
         if (checked !== undefined) files.set(checked, save(checked))
-      for (const beyond of outcome.beyondBounds ?? []) files.set(beyond.outcome, save(beyond.outcome))
       outcomes.push(outcome)
       progress.done++
       onProgress?.({ ...progress })

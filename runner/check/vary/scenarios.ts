@@ -12,7 +12,6 @@ import {
   type ShrunkScenario,
   summariseScenarios,
 } from '../../../explore/analyses/vary/index.js'
-import { isShipped } from '../../../kernel/index.js'
 import { baseOfProperty, isInheritedByChangedCode } from '../../../properties/kinds/origin/index.js'
 import type { EffectWatch } from '../../change/index.js'
 import type { ChangeEffect } from '../../change/result.js'
@@ -21,11 +20,8 @@ import { wireTarget } from '../../loading/wire-target.js'
 import { awaitJob, consumeBatches, SHRINK_GRACE } from '../../workers/deadline.js'
 import type { WorkerPool } from '../../workers/pool.js'
 import type { Stop } from '../../workers/stop.js'
-import { checkBeyondBounds } from '../beyond-bounds.js'
 import { checkTargets } from '../check-targets.js'
-import { safetyPhases } from '../phases/index.js'
-import { TargetCheck } from '../target-check.js'
-import type { BeyondBounds, TargetOutcome } from '../target-outcome.js'
+import type { TargetOutcome } from '../target-outcome.js'
 import type { SearchedWorlds } from '../worlds/alone.js'
 import type { VaryPlan, VaryTarget } from './plan.js'
 
@@ -41,8 +37,6 @@ export interface VaryOutcome extends SearchedWorlds {
   readonly changeEffect?: ChangeEffect
   readonly summary: ScenarioSummary
   readonly failure?: ScenarioFailure | undefined
-  /** The named configurations that fail with higher bounds. Absent after a failure. */
-  readonly beyondBounds?: readonly BeyondBounds[]
   /** Why the scenarios ended early without a failure, if they did. */
   readonly interrupted?: string | undefined
 }
@@ -83,10 +77,8 @@ export async function varyScenarios(
   const summary = warnings.length === 0 ? found : { ...found, warnings }
   const failed = results.find(hasFailed)
   if (failed === undefined) {
-    // Of the shards, only the one with the first scenarios does this.
-    const beyondBounds = start === 0 && interrupted === undefined ? await checkNeighbours(pool, target, plan, stop) : []
     const effect = effects?.effectOf(target, { isComplete: false, hasGaps: interrupted !== undefined })
-    return { target, summary, interrupted, beyondBounds, ...effect }
+    return { target, summary, interrupted, ...effect }
   }
   const index = start + results.indexOf(failed)
   const property = failed.verdicts.find(isUnexpected)?.name
@@ -122,28 +114,4 @@ async function reproduce(
   const allDetails = () => ({ hasAdvice: () => true, hasCode: () => true })
   const [outcome] = await checkTargets(pool, plan, stop, () => {}, allDetails)
   return outcome!.counterexamples.size > 0 ? outcome : undefined
-}
-
-/**
- * Generated scenarios stay within the declared bounds, so they cannot show a bug that those hide. To look for one, this
- * gives each named configuration of a user's protocol the first round of a check, and tries those that it proves with
- * higher bounds (see `../beyond-bounds.ts`).
- */
-async function checkNeighbours(
-  pool: WorkerPool,
-  varied: VaryTarget,
-  { named }: VaryPlan,
-  stop: Stop,
-): Promise<BeyondBounds[]> {
-  // As in a plain check, only the user's own model is tried beyond its bounds.
-  if (varied.caughtBy !== null || isShipped(varied.protocol)) return []
-  const found = named.map(async ({ target: whole, plan }): Promise<BeyondBounds[]> => {
-    const properties = whole.properties.filter((property) => varied.properties.includes(property))
-    if (whole.protocol !== varied.protocol || properties.length === 0) return []
-    const target = { ...whole, properties, notSampled: [], scripts: [] }
-    const { outcome } = await new TargetCheck({ pool, target, plan, stop }, safetyPhases()).nextRound()
-    const { beyondBounds } = await checkBeyondBounds(pool, outcome, plan, stop)
-    return beyondBounds === undefined ? [] : [beyondBounds]
-  })
-  return (await Promise.all(found)).flat()
 }

@@ -8,7 +8,7 @@ import { UsageError } from '../../platform/errors.js'
 import type { RunSummary } from '../../summary/index.js'
 import type { CheckContext } from '../report-context.js'
 import { checkEvidence, summariseIn } from '../summary.js'
-import { beyondBoundsText } from '../wording/beyond-bounds-text.js'
+import { uncountedFailuresOf } from '../target-outcome.js'
 import { failedWorldText } from '../wording/worlds-text.js'
 import type { VaryOutcome } from './scenarios.js'
 
@@ -31,8 +31,7 @@ export function summariseVary(outcomes: readonly VaryOutcome[], context: CheckCo
         leftOut: summary.properties.filter(isLiveness),
       },
       changeEffect: outcome.changeEffect,
-      failsInWorld: outcome.worlds?.advice && failedWorldText(outcome.worlds.advice),
-      failsBeyondBounds: outcome.beyondBounds?.map(beyondBoundsText),
+      failsInWorlds: uncountedFailuresOf(outcome).map(failedWorldText),
       error: error === undefined ? undefined : new UsageError(error),
     }
   })

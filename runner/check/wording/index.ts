@@ -1,7 +1,6 @@
 /** Phrases and commands that the text report, the pages and JSON share. */
 
 export { assumptionPhrases } from './assumptions.js'
-export { beyondBoundsCommand, beyondBoundsText } from './beyond-bounds-text.js'
 export { commandForTarget, guidedCommand } from './commands.js'
 export { errorBudgetOf } from './error-budget.js'
 export { budgetsText, limitsText } from './faults-text.js'
@@ -18,4 +17,4 @@ export {
 export { findUnchecked, type Unchecked } from './unchecked.js'
 export { coveredBudgets, unexercisedWarnings } from './unexercised.js'
 export { warningLines, warningsJson } from './warnings.js'
-export { failedWorldText, worldCommand, worldFlags, worldsOptionText, worldsText } from './worlds-text.js'
+export { failedWorldText, raisedBoundsText, skippedWorlds, worldCommand, worldFlags, worldLimitLines, worldsText } from './worlds-text.js'

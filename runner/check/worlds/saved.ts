@@ -1,9 +1,15 @@
-/** Finds the generated worlds in which earlier checks of a suite saved a failure. */
+/**
+ * Finds the generated worlds and the raised bounds in which earlier checks of a suite saved a failure. An entry that the suite's
+ * limits now rule out is set aside, since no check would replay it again.
+ */
 import { resolve } from 'node:path'
-import { canonicalText, type Json, toJson } from '../../../kernel/index.js'
-import { isWithinLimits } from '../../../properties/kinds/world-limits/index.js'
+import { canonicalText, catchModelError, type Json, ModelError, toJson } from '../../../kernel/index.js'
+import { buildCluster } from '../../../kernel/system/index.js'
+import { boundLimitsOf, isWithinBounds, isWithinLimits } from '../../../properties/kinds/world-limits/index.js'
 import type { Target } from '../../loading/targets.js'
-import { modelFileOf, readEntries, retireEntry } from '../saved-failures/entries.js'
+import { type DatabaseEntry, modelFileOf, readEntries, retireEntry } from '../saved-failures/entries.js'
+import { isSameConfig } from '../saved-failures/match-target.js'
+import { RaisableBounds } from './raised-target.js'
 
 export interface SavedWorld {
   /** The fields that differ from the first configuration. */
@@ -13,23 +19,52 @@ export interface SavedWorld {
   readonly property: string
 }
 
-/** An entry that the suite's limits now rule out is set aside, since no check would replay it again. */
-export function savedWorldsOf({ reference, protocol, suite }: Target): SavedWorld[] {
-  const first = toJson(Object.values(protocol.definition.configs)[0]!) as Readonly<Record<string, Json>>
-  return readEntries().flatMap((entry) => {
+const entriesOf = ({ reference, protocol }: Target): DatabaseEntry[] =>
+  readEntries().filter((entry) => {
     const { trace } = entry
     const file = modelFileOf(entry)
-    const isOwn = file !== null && resolve(file) === reference.file && trace.protocol === protocol.name
-    if (!trace.origin.world || !isOwn || trace.variant !== protocol.variant) return []
+    const isOfFile = file !== null && resolve(file) === reference.file
+    return isOfFile && trace.protocol === protocol.name && trace.variant === protocol.variant
+  })
+
+export function savedWorldsOf(lead: Target): SavedWorld[] {
+  const { protocol, suite } = lead
+  const first = toJson(Object.values(protocol.definition.configs)[0]!) as Readonly<Record<string, Json>>
+  return entriesOf(lead).flatMap((entry) => {
+    const { trace } = entry
+    if (!trace.origin.world) return []
     const smallest = trace.config.value as Readonly<Record<string, Json>>
     const whole = { ...smallest, ...trace.config.instead }
-    if (!isWithinLimits(whole, suite.worlds || {})) {
-      retireEntry(entry)
-      return []
-    }
     const changed = Object.entries(whole).filter(
       ([field, value]) => !(field in first) || canonicalText(value) !== canonicalText(first[field]!),
     )
-    return { config: Object.fromEntries(changed), smallest, property: trace.property.name }
+    const config = Object.fromEntries(changed)
+    const cluster = catchModelError(() => buildCluster(protocol, { config }))
+    const exceedsBounds = !(cluster instanceof ModelError) && !isWithinBounds(suite, cluster.budgets)
+    if (isWithinLimits(whole, suite.worlds || {}) && !exceedsBounds) return { config, smallest, property: trace.property.name }
+    retireEntry(entry)
+    return []
+  })
+}
+
+/** One target for each saved failure that needs higher bounds than the configuration has. The check itself replays any other. */
+export function savedRaisedTargetsOf(config: Target): Target[] {
+  const { suite, properties } = config
+  return entriesOf(config).flatMap((entry) => {
+    const { origin, property } = entry.trace
+    if (origin.raised === undefined || !isSameConfig(origin.raised.config, config.config)) return []
+    // A failed assertion is no property of the suite, and shows in the check of any.
+    const isListed = suite.properties.some(({ name }) => name === property.name)
+    const judged = properties.filter(({ name }) => !isListed || name === property.name)
+    const bounds = new RaisableBounds(config)
+    const limits = boundLimitsOf(suite)
+    const needed = Object.entries(origin.raised.bounds).filter(
+      ([name, value]) => value > (bounds.declared[name as keyof typeof bounds.declared] ?? Infinity),
+    )
+    if (judged.length === 0 || needed.length === 0) return []
+    const isRuledOut = needed.some(([name, value]) => value > (limits[name] ?? Infinity))
+    const target = isRuledOut ? undefined : bounds.raise(origin.raised.bounds, judged)
+    if (target === undefined) retireEntry(entry)
+    return target ?? []
   })
 }

@@ -14,36 +14,18 @@ import type { Target } from '../../loading/targets.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import { reportPhase } from '../../platform/activity/index.js'
 import { awaitJob, consumeBatches, SHRINK_GRACE } from '../../workers/deadline.js'
-import type { WorkerPool } from '../../workers/pool.js'
-import type { Stop } from '../../workers/stop.js'
-import { breaksContract, hasUnexpectedViolation } from '../goal.js'
-import type { CheckPlan } from '../plan.js'
+import { hasUnexpectedViolation } from '../goal.js'
 import type { SavedFailure } from '../result.js'
-import type { SamplingPlan } from '../sampling-plan.js'
-import type { FailedWorld, TargetOutcome, WorldsOutcome } from '../target-outcome.js'
-import { isBoundByWorlds, type WorldsPlan } from './plan.js'
+import type { TargetOutcome, WorldsOutcome } from '../target-outcome.js'
+import { Findings, type FurtherSearch, hasFinding, type WorldContext, type WorldTurn } from './findings.js'
+import type { WorldsPlan } from './plan.js'
 import { savedWorldsOf } from './saved.js'
-import type { JobOnWorld } from './worker.js'
-
-/** The worlds of the saved failures come before all rounds, a few worlds after the first round, and the rest after the second. */
-export type WorldTurn = 'saved' | 'first' | 'rest'
-
-/** The ordinary check of one world. With `usesDatabase`, it replays that world's saved failures. */
-export type WorldCheck = (target: Target, plan: SamplingPlan, usesDatabase: boolean) => Promise<TargetOutcome>
-
-interface WorldContext {
-  readonly pool: WorkerPool
-  readonly stop: Stop
-  readonly checkWorld: WorldCheck
-}
+import type { JobOnWorld, ShrunkFailure } from './worker.js'
 
 /** A saved failure that is not reproduced gets these runs, in case an edit has only moved the bug. */
 const SAVED_WORLD_RUNS = 50
 /** After a violated lemma, the further work that looks for a violation of the contract, as a share of the first turn's. */
 const PAST_LEMMA_SHARE = 0.5
-
-export const worldSearchesOf = ({ worlds }: CheckPlan, context: WorldContext): WorldSearch[] =>
-  worlds?.suites.map((configs) => new WorldSearch(configs, worlds, context)) ?? []
 
 interface FoundFailure {
   /** The job that found it. */
@@ -51,18 +33,11 @@ interface FoundFailure {
   readonly failure: WorldFailure
 }
 
-const hasFailed = ({ properties, error }: TargetOutcome): boolean =>
-  error instanceof ModelError || hasUnexpectedViolation(properties)
-
-export class WorldSearch {
+export class WorldSearch implements FurtherSearch {
   /** The first named configuration, whose outcome reports the worlds. */
   readonly lead: Target
-  /** The check of the world that fails the suite. */
-  failure: TargetOutcome | undefined
-  #advice: TargetOutcome | undefined
+  readonly findings: Findings
   readonly #checked: readonly AnyProperty[]
-  /** Those that are still judged. */
-  #open: readonly AnyProperty[]
   #saved: SavedFailure[] = []
   #interrupted: string | undefined
   #hasDiffered = false
@@ -82,36 +57,37 @@ export class WorldSearch {
     this.#checked = this.lead.suite.properties.filter(
       (each) => isChecked(each) && !isReachability(each) && !isLiveness(each),
     )
-    this.#open = this.#checked
+    this.findings = new Findings(this.#checked)
   }
 
-  async take(turn: WorldTurn, { judgesLemmas }: { readonly judgesLemmas: boolean }): Promise<void> {
-    if (!judgesLemmas) this.#dropLemmas()
+  async take(turn: WorldTurn, outcomes: readonly TargetOutcome[]): Promise<void> {
+    const { findings } = this
+    if (outcomes.some(({ properties }) => hasUnexpectedViolation(properties))) findings.dropLemmas()
     if (turn === 'saved') return this.#replaySaved()
+    if (turn === 'last') return
     let limit = turn === 'first' ? this.plan.firstWork : this.plan.totalWork(this.configs.length)
     let ofLemma: FoundFailure | undefined
-    while (this.#open.length > 0) {
+    while (findings.open.length > 0) {
       const found = await this.#findFailure(limit)
       if (found === undefined) break
-      if (this.#open.some(({ name, lemma }) => lemma && name === found.failure.property)) {
+      if (findings.open.some(({ name, lemma }) => lemma && name === found.failure.property)) {
         // A violation of the contract would say more, so the search goes on for one before this is shrunk.
         ofLemma = found
-        this.#dropLemmas()
+        findings.dropLemmas()
         limit = Math.max(limit, this.#work + PAST_LEMMA_SHARE * this.plan.firstWork)
       } else await this.#examine(found)
     }
-    if (ofLemma !== undefined && (this.failure ?? this.#advice) === undefined) await this.#examine(ofLemma)
+    if (ofLemma !== undefined && findings.failure === undefined) await this.#examine(ofLemma)
   }
 
   /** How far the worlds went. Undefined if there were none, or one has failed the suite. */
   get outcome(): WorldsOutcome | undefined {
     const [generated, interrupted] = [this.#next, this.#interrupted]
-    if (this.failure !== undefined || (generated === 0 && interrupted === undefined)) return undefined
+    if (this.findings.failure !== undefined || (generated === 0 && interrupted === undefined)) return undefined
     const seen = { count: this.#count, largest: this.#largest, hasDiffered: this.#hasDiffered }
-    return { ...seen, generated, interrupted, advice: this.#advice }
+    return { ...seen, generated, interrupted, advice: this.findings.advice }
   }
 
-  /** Adds what the worlds showed to the outcome of the suite's first configuration. Any other is returned as it is. */
   addTo(outcome: TargetOutcome): TargetOutcome {
     if (outcome.target !== this.lead) return outcome
     const worlds = this.outcome
@@ -126,19 +102,19 @@ export class WorldSearch {
     const { reproduction } = this.plan
     for (const { config, smallest, property } of savedWorldsOf(this.lead)) {
       const target = this.#targetIn(config, property)
-      if (target === undefined || !isBoundByWorlds(target.suite)) continue
+      if (target === undefined) continue
       const outcome = await this.context.checkWorld(target, { ...reproduction, runs: SAVED_WORLD_RUNS }, true)
       const world = { seed: reproduction.seed, path: undefined, depth: reproduction.depth, smallest }
-      if (!hasFailed(outcome)) this.#saved.push(...(outcome.saved ?? []))
+      if (!hasFinding(outcome)) this.#saved.push(...(outcome.saved ?? []))
       // A violation of the contract takes the place of one of a lemma, and of no other.
-      else if (this.#open.length > 0) this.#fail({ ...outcome, world })
+      else if (this.findings.open.length > 0) this.findings.add({ ...outcome, world })
     }
   }
 
   #jobAt(index: number): JobOnWorld {
     const { seed, reproduction } = this.plan
     return {
-      target: wireTarget({ ...this.lead, properties: this.#open }, undefined),
+      target: wireTarget({ ...this.lead, properties: this.findings.open }, undefined),
       request: { seed, index, depth: reproduction.depth },
     }
   }
@@ -181,31 +157,16 @@ export class WorldSearch {
     const { pool, stop, checkWorld } = this.context
     reportPhase({ name: `shrinking a generated world of ${this.lead.name}` })
     const result = await awaitJob(pool, pool.run({ type: 'shrinkWorld', ...job, failure }), stop, SHRINK_GRACE)
-    const unshrunk = { ...failure, smallest: failure.config as FailedWorld['smallest'], isSharedByBase: false }
+    const unshrunk = { ...failure, smallest: failure.config as ShrunkFailure['smallest'], isSharedByBase: false }
     const { config, seed, path, property, smallest, isSharedByBase } = 'answer' in result ? result.answer : unshrunk
     const { reproduction } = this.plan
     const target = this.#targetIn(config, property)
     const checked = target && (await checkWorld(target, { ...reproduction, seed, start: path }, false))
     // A stop must not turn a failure into a pass, so the check that it interrupted stands, with the verdict `unknown`.
-    if (checked === undefined || (!hasFailed(checked) && stop.reason() === undefined)) return
-    this.#open = this.#open.filter(({ name }) => property !== undefined && name !== property)
+    if (checked === undefined || (!hasFinding(checked) && stop.reason() === undefined)) return
+    this.findings.close(this.#checked.filter(({ name }) => (property ?? name) === name))
     const world = { seed, path, depth: reproduction.depth, smallest, ...(isSharedByBase && { isSharedByBase }) }
-    // Shrinking may end in a named configuration, where any model must keep its promises.
-    const isBinding = typeof config === 'string' || (isBoundByWorlds(this.lead.suite) && !isSharedByBase)
-    if (isBinding) return this.#fail({ ...checked, world })
-    if (hasFailed(checked)) this.#advice ??= { ...checked, world }
-    if (!isSharedByBase) this.#open = []
-  }
-
-  /** After a lemma, the search goes on for the contract, whose violation would then take its place. */
-  #fail(outcome: TargetOutcome): void {
-    this.failure = outcome
-    if (outcome.error !== undefined || breaksContract(outcome.properties)) this.#open = []
-    else this.#dropLemmas()
-  }
-
-  #dropLemmas(): void {
-    this.#open = this.#open.filter(({ lemma }) => !lemma)
+    this.findings.add({ ...checked, world })
   }
 
   /** Returns `undefined` if the model no longer has such a world, or the property need not hold there. */

@@ -1,6 +1,10 @@
-/** Answers the two jobs of generated worlds. A job carries only the seed and the number of its world, which is generated here. */
+/**
+ * Answers the jobs of generated worlds, which carry only the seed and the number of a world, and generate it here. A further job
+ * compares a failure with raised bounds with the shipped base.
+ */
 import {
   failsToo,
+  type SharedFailure,
   ScenarioSpace,
   type ShrunkWorld,
   WorldChecker,
@@ -8,10 +12,11 @@ import {
   type WorldRequest,
   type WorldResult,
 } from '../../../explore/analyses/vary/index.js'
-import { baseOfProperty } from '../../../properties/kinds/origin/index.js'
+import type { Suite } from '../../../properties/index.js'
 import { loadWireTarget, type WireTarget } from '../../loading/wire-target.js'
 import { WorkerLost } from '../../workers/executor.js'
 import { runWithWatchdog } from '../../workers/watchdog.js'
+import { shippedBaseOf } from './shipped-base.js'
 
 export interface JobOnWorld {
   /** Its properties are those that may be judged. Its configuration is ignored. */
@@ -23,18 +28,28 @@ export type WorldJob =
   | (JobOnWorld & { readonly type: 'world' })
   | (JobOnWorld & { readonly type: 'shrinkWorld'; readonly failure: WorldFailure })
 
+/** `property` is absent if the model threw. */
+type BaseQuestion = SharedFailure & { readonly property?: string | undefined }
+
+export interface RaisedBaseJob {
+  readonly type: 'raisedBase'
+  readonly target: WireTarget
+  readonly failure: Omit<BaseQuestion, 'config' | 'faults'>
+}
+
 export interface ShrunkFailure extends ShrunkWorld {
-  /** Whether the protocol for which the property was written violates it there too. */
+  /** Whether the shipped base has the failure there too. */
   readonly isSharedByBase: boolean
 }
 
 declare module '../../workers/messages.js' {
   interface CommandJobs {
-    worlds: WorldJob
+    worlds: WorldJob | RaisedBaseJob
   }
   interface Answers {
     world: WorldResult
     shrinkWorld: ShrunkFailure
+    raisedBase: Pick<ShrunkFailure, 'isSharedByBase'>
   }
 }
 
@@ -65,8 +80,16 @@ function shrink(
   shouldStop: () => boolean,
 ): ShrunkFailure {
   const shrunk = new WorldChecker(space).shrink(request, failure, shouldStop)
-  const property = space.properties.find(({ name }) => name === shrunk.property)
-  const base = property && baseOfProperty(space.suite, property)
-  const isSharedByBase = base !== undefined && failsToo(base.protocol, base.property, shrunk, request.depth)
-  return { ...shrunk, isSharedByBase }
+  return { ...shrunk, isSharedByBase: isSharedByBase(space.suite, { ...shrunk, depth: request.depth }) }
+}
+
+export async function answerRaisedBase({ target, failure }: RaisedBaseJob): Promise<Pick<ShrunkFailure, 'isSharedByBase'>> {
+  const { suite } = await loadWireTarget(target)
+  return { isSharedByBase: isSharedByBase(suite, { ...failure, config: target.config, faults: target.faults }) }
+}
+
+function isSharedByBase(suite: Suite, failure: BaseQuestion): boolean {
+  const violated = suite.properties.find(({ name }) => name === failure.property)
+  const base = shippedBaseOf(suite, violated)
+  return base !== undefined && failsToo(base.protocol, base.property, failure)
 }

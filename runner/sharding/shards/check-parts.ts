@@ -1,7 +1,6 @@
 /** Executes a shard's parts of a check with the ordinary runner. Saved failures are replayed, but not updated. */
 import { hasFailed } from '../../../explore/analyses/vary/index.js'
 import type { Trace } from '../../../traces/index.js'
-import { checkBeyondBounds } from '../../check/beyond-bounds.js'
 import type { ShardFindings } from '../../check/options.js'
 import { shardFindingsOf } from '../../check/phases/shards.js'
 import type { CheckPlan } from '../../check/plan.js'
@@ -74,8 +73,6 @@ export async function checkParts(whole: CheckPlan, context: PartContext): Promis
       const inputs = { pool, target, plan: { ...plan, window }, stop, reruns: saved?.get(target), onBatch: count }
       const outcome = await new TargetCheck(inputs).run()
       await logAdvice(outcome, part, whole, context)
-      // Only for the log.
-      await checkBeyondBounds(pool, outcome, plan, stop)
       const { properties, runs, steps, coverage } = outcome
       const violated = properties.filter(({ verdict }) => verdict === 'invalid')
       outcomes[i] = {

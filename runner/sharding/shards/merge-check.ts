@@ -95,7 +95,8 @@ function targetArguments({ source, output }: VerifiedShard, models: readonly Mod
 function missingJobReporter(): (job: Job) => void {
   const reported = new Set<string>()
   return (job) => {
-    if (!('target' in job)) return
+    // Shards leave generated worlds and raised bounds to the merge.
+    if (!('target' in job) || job.target.isWorld) return
     const { reference, config } = job.target
     const name = [reference.suite, ...(reference.variant === null ? [] : [reference.variant])].join('/')
     const target = `suite ${name} (${textOrJson(config)})`

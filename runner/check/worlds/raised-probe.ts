@@ -1,0 +1,134 @@
+/**
+ * Looks briefly for a failure of one configuration with raised bounds, finds the lowest bounds that still show it, and has the
+ * ordinary check turn it into a counterexample. All limits are counts, so the result is the same for any number of workers.
+ */
+import { FIRST_LONG_RUN } from '../../../explore/index.js'
+import type { BudgetName } from '../../../kernel/base/events/index.js'
+import { LimitExceeded } from '../../../kernel/base/index.js'
+import { isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
+import { ModelError } from '../../../kernel/index.js'
+import type { AnyProperty } from '../../../properties/index.js'
+import type { Target } from '../../loading/targets.js'
+import { wireTarget } from '../../loading/wire-target.js'
+import { awaitJob } from '../../workers/deadline.js'
+import { hasUnexpectedViolation } from '../goal.js'
+import { safetyPhases } from '../phases/index.js'
+import type { SamplingPlan } from '../sampling-plan.js'
+import { TargetCheck } from '../target-check.js'
+import type { TargetOutcome } from '../target-outcome.js'
+import { hasFinding, isUnlisted, type WorldContext } from './findings.js'
+import type { RaisableBounds } from './raised-target.js'
+import { shippedBaseOf } from './shipped-base.js'
+
+export interface ProbeEffort {
+  readonly runs: number
+  /** Runs with the scheduler of generated worlds, which cuts a node off until its peers run out of attempts. */
+  readonly longRuns: number
+  readonly states: number
+}
+
+export interface RaisedFailure {
+  readonly target: Target
+  /** Absent if the model threw. */
+  readonly property: AnyProperty | undefined
+  /** The number of the run. Absent if the search found the failure. */
+  readonly path: number | undefined
+}
+
+export interface ProbeResult {
+  readonly runs: number
+  readonly failure: RaisedFailure | undefined
+}
+
+export class RaisedProbe {
+  /** `plan` is that of a single run, with the configuration's depth and its limits on shrinking. */
+  constructor(
+    readonly bounds: RaisableBounds,
+    private readonly plan: SamplingPlan,
+    private readonly context: WorldContext,
+  ) {}
+
+  async search(target: Target, { runs, longRuns, states }: ProbeEffort): Promise<ProbeResult> {
+    const usual = await this.#check(target, { start: 0, runs, searchStates: states })
+    if (usual.failure !== undefined || longRuns === 0) return usual
+    const long = await this.#check(target, { start: FIRST_LONG_RUN, runs: longRuns, searchStates: 0 })
+    return { ...long, runs: usual.runs + long.runs }
+  }
+
+  /** Leaves out a bound that the failure does not need, and then bisects the amount by which the others are raised. */
+  async shrink(found: RaisedFailure, effort: ProbeEffort): Promise<RaisedFailure> {
+    const { declared } = this.bounds
+    const properties = found.property === undefined ? found.target.properties : [found.property]
+    let smallest = found
+    const raisedNames = () => Object.keys(smallest.target.raised!.bounds) as BudgetName[]
+    const failsWith = async (names: readonly BudgetName[], more: number): Promise<boolean> => {
+      const target = this.bounds.raise(this.bounds.above(names, more), properties)
+      const failure = target && (await this.search(target, effort)).failure
+      if (failure === undefined || failure.property !== found.property) return false
+      smallest = failure
+      return true
+    }
+    let failing = Math.max(...raisedNames().map((name) => found.target.raised!.bounds[name]! - declared[name]!))
+    for (const name of raisedNames().length > 1 ? raisedNames() : []) if (await failsWith([name], failing)) break
+    for (let passing = 0; passing + 1 < failing; ) {
+      const middle = Math.floor((passing + failing) / 2)
+      if (await failsWith(raisedNames(), middle)) failing = middle
+      else passing = middle
+    }
+    return smallest
+  }
+
+  /** Checks the failure as the printed command does. Returns `undefined` if that check finds nothing. */
+  async confirm({ target: whole, property, path }: RaisedFailure, effort: ProbeEffort): Promise<TargetOutcome | undefined> {
+    const { stop, checkWorld } = this.context
+    const target = property === undefined ? whole : { ...whole, properties: [property] }
+    const limits = path === undefined ? { runs: effort.runs, searchStates: effort.states } : { start: path }
+    const checked = await checkWorld(target, this.#planOf(target, limits), false)
+    // A stop must not turn a failure into a pass, so the check that it interrupted stands, with the verdict `unknown`.
+    if (!hasFinding(checked) && stop.reason() === undefined) return undefined
+    const isSharedByBase = await this.#isSharedByBase(checked, property, path)
+    return { ...checked, world: { ...this.#origin(path), ...(isSharedByBase && { isSharedByBase }) } }
+  }
+
+  /** Replays the saved failures of the target. It also gets a short check, in case an edit has only moved the bug. */
+  async replay(target: Target, { runs, states }: ProbeEffort): Promise<TargetOutcome> {
+    const checked = await this.context.checkWorld(target, this.#planOf(target, { runs, searchStates: states }), true)
+    return { ...checked, world: this.#origin(undefined) }
+  }
+
+  #origin(path: number | undefined) {
+    return { seed: this.plan.seed, path, depth: this.plan.depth }
+  }
+
+  #planOf({ replacedBudgets: faults }: Target, limits: Partial<SamplingPlan>): SamplingPlan {
+    return { ...this.plan, ...limits, faults }
+  }
+
+  async #check(target: Target, limits: Pick<SamplingPlan, 'start' | 'runs' | 'searchStates'>): Promise<ProbeResult> {
+    const { pool, stop } = this.context
+    if (stop.reason() !== undefined) return { runs: 0, failure: undefined }
+    const plan = this.#planOf(target, { ...limits, proofStates: 0, goal: { ...this.plan.goal, stopsAt: 'violation' } })
+    // Only shrinking decides whether a run that cannot finish is a violation. Any other finding needs no trace yet.
+    const isShrunk = (name: string): boolean =>
+      target.properties.some((each) => each.name === name && isQuiescenceProperty(each))
+    const { runs, properties, error, ledger } = await new TargetCheck({ pool, target, plan, stop }, safetyPhases(isShrunk)).run()
+    const violated = properties.filter((each) => hasUnexpectedViolation([each]) || isUnlisted(each))
+    const first = violated.find(({ lemma }) => !lemma) ?? violated[0]
+    const property = target.properties.find(({ name }) => name === first?.name)
+    if (property !== undefined) return { runs, failure: { target, property, path: first!.run } }
+    // Higher bounds may need more timers or memory than a search allows, which says nothing about the model.
+    const hasThrown = error instanceof ModelError && !(error instanceof LimitExceeded)
+    return { runs, failure: hasThrown ? { target, property, path: ledger.error?.origin?.run } : undefined }
+  }
+
+  async #isSharedByBase(checked: TargetOutcome, property: AnyProperty | undefined, path: number | undefined): Promise<boolean> {
+    const { pool, stop } = this.context
+    const { target, counterexamples } = checked
+    if (shippedBaseOf(target.suite, property) === undefined) return false
+    const trace = property && counterexamples.get(property.name)
+    const failure = { ...this.#origin(path ?? 0), property: property?.name, trace }
+    const job = pool.run({ type: 'raisedBase', target: wireTarget(target, target.replacedBudgets), failure })
+    const result = await awaitJob(pool, job, stop)
+    return 'answer' in result && result.answer.isSharedByBase
+  }
+}
