@@ -166,7 +166,7 @@ function reproduceCommand(
     config: configName(target),
     // The result of a search depends on its budget and on the other properties.
     ...(run === undefined ? { seed, runs, strategy } : { ...selected, seed, path: run, depth }),
-    ...(guided && { ...selected, seed: guided.seed, runs: 1, guided: guided.steps }),
+    ...(guided && { ...selected, seed: guided.seed, runs: 1, strategy: guided.strategy, guided: guided.steps }),
     ...Object.fromEntries(Object.entries(others).filter(([name]) => name in SAMPLING_OPTIONS)),
   }
   const words = Object.entries(flags).flatMap(([name, value]) => {

@@ -62,7 +62,7 @@ export const SAMPLING_OPTIONS = inGroup('Effort', {
     defaultText: '30 per run, shared by the configurations',
     see: 'searching/guided.md',
   }),
-  /** The only strategy of guided search: `phases`, `bursts` or `conflicts`. Default: all take turns, or `phases` if `guided` is given. */
+  /** The only strategy of guided search: `phases`, `bursts` or `conflicts`. Default: all take turns, or `phases` if `guided` is below its default. */
   strategy: option(
     oneOf<GuidedStrategyName>(['phases', 'bursts', 'conflicts']),
     'use only this strategy of guided search: phases, bursts or conflicts',

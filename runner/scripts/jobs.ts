@@ -39,6 +39,8 @@ export interface ScriptPlan {
 }
 
 interface ScriptEffort {
+  /** Set if `guided` asks for more work than the check would do without it, and so must not lower these steps. */
+  readonly keepsDefaults?: boolean
   /** The values of the flags. */
   readonly states?: number | undefined
   readonly guided?: number | undefined
@@ -48,12 +50,13 @@ interface ScriptEffort {
   readonly factor?: number
 }
 
-export function scriptPlan({ states, guided, cost, factor = 1 }: ScriptEffort): ScriptPlan {
+export function scriptPlan({ states, guided, cost, factor = 1, keepsDefaults }: ScriptEffort): ScriptPlan {
   const { scripts, afterScripts } = PHASE_BUDGETS
-  const last = (guided ?? Math.ceil(afterScripts.default / cost)) * factor
+  const stepsOf = (usual: number): number =>
+    guided === undefined || keepsDefaults ? Math.max(guided ?? 0, Math.ceil(usual / cost)) : guided
   return {
     states: (states ?? Math.ceil(scripts.default / cost)) * factor,
-    steps: { first: guided ?? Math.ceil(afterScripts.quick / cost), last },
+    steps: { first: stepsOf(afterScripts.quick), last: stepsOf(afterScripts.default) * factor },
   }
 }
 

@@ -21,7 +21,7 @@ export const searchLaterHorizons: SharedPhase = {
     // Another configuration has failed, and the user will change the model next. So the search is worthwhile only if
     // this configuration would otherwise be reported as proved.
     if (evidence.isCutByOtherConfig && !search.isComplete) return
-    const limits = { states: plan.searchStates, runs: plan.runs }
+    const limits = { states: plan.searchStates, runs: plan.scaleRuns ?? plan.runs }
     const declared = { target, faults: plan.faults, verdicts, search, limits, seed: plan.seed }
     const found = await runPastDeadlines(inputs.pool, declared, inputs.stop)
     if (found === undefined || found.searches.length === 0) return
