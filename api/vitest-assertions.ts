@@ -107,9 +107,14 @@ export async function assertScenarios(run: VaryRun, settings: SuiteSettings): Pr
 }
 
 /** A violation with raised bounds fails the test of its property. An error or a failed assertion fails every test of the configuration. */
-export async function assertRaisedBounds(failed: TargetOutcome | undefined, name: string, settings: SuiteSettings): Promise<void> {
+export async function assertRaisedBounds(
+  failed: TargetOutcome | undefined,
+  name: string,
+  settings: SuiteSettings,
+): Promise<void> {
   if (failed === undefined) return
-  const isOfOther = (property: string): boolean => property !== name && !isAssertionsProperty(failed.target.suite, property)
+  const isOfOther = (property: string): boolean =>
+    property !== name && !isAssertionsProperty(failed.target.suite, property)
   const violated = [...failed.counterexamples.keys()]
   if (violated.length === 0 || !violated.every(isOfOther)) await assertWorld(failed, settings)
 }

@@ -68,7 +68,7 @@ export class CheckReport {
     const quiet = flags.quiet || failedWorlds.length > 0
     const extent = filesExtent(listed, context, style, { isOverview: plan.isOverview, quiet })
     const results = [
-      ...(isBrief ? [linesText(catalogueLines(sections, style))] : this.#results(sections, context)),
+      ...(isBrief ? [linesText(catalogueLines(sections, style))] : this.#results(sections, context, !quiet)),
       context.checkFiles === undefined ? '' : checkFilesText(context.checkFiles, style),
     ]
     const paragraphs = [
@@ -82,7 +82,7 @@ export class CheckReport {
     return remaining + paragraphs.filter((text) => text !== '').join('\n')
   }
 
-  #results(sections: readonly Section[], context: CheckContext & FaultTrials): string[] {
+  #results(sections: readonly Section[], context: CheckContext & FaultTrials, advises: boolean): string[] {
     const { style, flags } = this
     return sections.map((section, i) => {
       const { outcome } = section[0]!
@@ -97,7 +97,7 @@ export class CheckReport {
       const scope = isUnstarted(outcome)
         ? []
         : [
-            ...extentLines(targetExtent(outcome, context, style, !flags.quiet && !isDrawn), style),
+            ...extentLines(targetExtent(outcome, context, style, advises && !isDrawn), style),
             ...(flags.quiet ? [] : targetDetailLines(outcome, context, style)),
           ]
       const drawn = this.counterexamples.drawnProperties().get(target)

@@ -2,6 +2,7 @@
 
 import type { VariedProperty } from '../../explore/analyses/vary/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
+import { uncountedFailuresOf } from '../../runner/check/index.js'
 import {
   scenarioCommand,
   scenarioCountsText,
@@ -10,7 +11,6 @@ import {
   type VaryContext,
   type VaryOutcome,
 } from '../../runner/check/vary/index.js'
-import { uncountedFailuresOf } from '../../runner/check/index.js'
 import { raisedBoundsText, worldsText } from '../../runner/check/wording/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { count, escapeInvisible, withCommas } from '../../traces/render/index.js'
@@ -39,7 +39,9 @@ export function variedText(outcome: VaryOutcome, context: VaryContext, style: St
           `reproduce: ${scenarioCommand(outcome, context)}`,
         ]),
     ...(outcome.worlds === undefined ? [] : [`  ${colors.dim(escapeInvisible(worldsText(outcome.worlds)))}`]),
-    ...(outcome.raisedBounds?.length ? [`  ${colors.dim(escapeInvisible(raisedBoundsText(outcome.raisedBounds)))}`] : []),
+    ...(outcome.raisedBounds?.length
+      ? [`  ${colors.dim(escapeInvisible(raisedBoundsText(outcome.raisedBounds)))}`]
+      : []),
     ...scenarioWarningLines(target.name, summary).map(escapeInvisible),
   ]
   const checked = flags.quiet ? undefined : failure?.outcome

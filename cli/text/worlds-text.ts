@@ -12,7 +12,9 @@ export function failedWorldLines(outcome: TargetOutcome, style: Style): string[]
   const paragraph = (text: string): string[] => wrapped(escapeInvisible(text), style, 0)
   return [
     ...paragraph(failedWorldText(outcome)),
-    ...outcome.properties.flatMap(({ cause, reason }) => (cause === 'unlisted' ? paragraph(`Unknown: ${reason}.`) : [])),
+    ...outcome.properties.flatMap(({ cause, reason }) =>
+      cause === 'unlisted' ? paragraph(`Unknown: ${reason}.`) : [],
+    ),
     ...savedLines(outcome),
     `To check it there: ${worldCommand(outcome)}`,
     ...worldLimitLines(outcome).map(escapeInvisible),

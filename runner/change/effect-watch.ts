@@ -59,7 +59,8 @@ export class EffectWatch {
       )
     if (this.#answers.size === 0) return
     pool.watch('comparesSteps', {
-      isSelected: (job) => isJudgingJob(job) && !job.target.isWorld && (job.type === 'world' ? !hasDiffered(job) : isOpen(job)),
+      isSelected: (job) =>
+        isJudgingJob(job) && !job.target.isWorld && (job.type === 'world' ? !hasDiffered(job) : isOpen(job)),
       onAnswer: (job, answer) => {
         // A search that was skipped answers null.
         if (!isJudgingJob(job) || job.type === 'world' || job.target.isWorld || answer === null) return

@@ -62,7 +62,8 @@ export async function withChanges(
     )
     const hasCosts = results.some((other) => isOfSuite(other) && other.change?.costs.length)
     const mayHaveGained = proved.some(({ inherited }) => inherited?.status === 'not-violated')
-    const isNeedless = outcome.world !== undefined || (isBrief && !mayHaveGained && (hasCosts || changeEffect?.difference === 'none'))
+    const isNeedless =
+      outcome.world !== undefined || (isBrief && !mayHaveGained && (hasCosts || changeEffect?.difference === 'none'))
     const request = { target, faults: planned[position]?.plan.faults, proved }
     const change = isNeedless || failed.some(isOfSuite) ? {} : await measureChange(pool, request, stop)
     results.push({ ...outcome, ...change })

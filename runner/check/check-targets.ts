@@ -63,7 +63,11 @@ export async function checkTargets(
   targets.push(...planned.map((each, position) => new ScheduledTarget(session, each, position)))
 
   const runRoundOf = (due: readonly ScheduledTarget[]) => giveRound(session, due, onViolations)
-  const worlds = furtherSearchesOf(checkPlan, planned, { pool, stop, checkWorld: worldCheckOf(pool, stop, selectDetails) })
+  const worlds = furtherSearchesOf(checkPlan, planned, {
+    pool,
+    stop,
+    checkWorld: worldCheckOf(pool, stop, selectDetails),
+  })
   const searchWorlds = (turn: WorldTurn) => giveWorldsTurn(session, worlds, turn)
 
   // A target that is known to fail has its first round at once, which shows the violation and may end its suite.
@@ -90,7 +94,11 @@ export async function checkTargets(
   return [...updated.map((outcome) => worlds.reduce((each, search) => search.addTo(each), outcome)), ...failedWorlds]
 }
 
-function furtherSearchesOf({ worlds }: CheckPlan, planned: readonly PlannedTarget[], context: WorldContext): FurtherSearch[] {
+function furtherSearchesOf(
+  { worlds }: CheckPlan,
+  planned: readonly PlannedTarget[],
+  context: WorldContext,
+): FurtherSearch[] {
   if (worlds === undefined) return []
   const generated = worlds.suites.map((configs) => new WorldSearch(configs, worlds, context))
   return [...generated, ...boundsSearchesOf(planned, worlds, context)]

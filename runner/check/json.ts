@@ -16,10 +16,10 @@ import { breaksContract, endsSuite } from './goal.js'
 import { isCutByViolation, isLevelCutShort, isTargetProved } from './proof.js'
 import { type CheckContext, plannedRuns } from './report-context.js'
 import type {
-  RaisedBoundsOutput,
   CheckOutput,
   CounterexampleOutput,
   FailedWorldOutput,
+  RaisedBoundsOutput,
   TargetOutput,
   WorldsOutput,
 } from './result.js'

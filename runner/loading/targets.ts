@@ -26,8 +26,8 @@ import {
   scriptsFor,
   suiteWarnings,
 } from '../../properties/internal.js'
-import { propertyTitle } from '../../traces/index.js'
 import type { RaisedBounds } from '../../traces/index.js'
+import { propertyTitle } from '../../traces/index.js'
 import type { TargetFlags } from '../options/across-commands.js'
 import { currentEnvironment } from '../platform/environment.js'
 import { UsageError, unknownName } from '../platform/errors.js'

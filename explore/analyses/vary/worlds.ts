@@ -107,7 +107,8 @@ export function failsToo(
   const runs = catchModelError(() => new WorldRuns(protocol, property ? [property] : [], config, depth, faults))
   if (runs instanceof ModelError) return false
   const { system, judge } = runs.sampler
-  if (trace && property && reproduceRun(storedRunOfTrace(trace, system), property, judge).type === 'reproduced') return true
+  if (trace && property && reproduceRun(storedRunOfTrace(trace, system), property, judge).type === 'reproduced')
+    return true
   const found = runs.runAt(seed, path) ?? runs.sample(seed, runs.work + WORK.base)
   return found !== undefined && found.property === property
 }

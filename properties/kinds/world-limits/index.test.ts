@@ -21,9 +21,12 @@ describe('the option', () => {
   const parse = (given: unknown) =>
     parseWorldLimits({ name: 'p', definition: { fields } } as unknown as AnyProtocol, given)
 
-  test.each([false, {}, { servers: 3, faults: { crash: 2 } }])('accepts %j', (given) => {
-    expect(parse(given)).toEqual(given)
-  })
+  test.each([false, {}, { servers: 3, faults: { crash: 2 } }, { bounds: { timeout: 2, giveUp: 0 } }])(
+    'accepts %j',
+    (given) => {
+      expect(parse(given)).toEqual(given)
+    },
+  )
 
   test.each([
     [true, /expected worlds to be false/],
@@ -31,6 +34,11 @@ describe('the option', () => {
     [{ servers: '3' }, /worlds\.servers/],
     [{ faults: { crashes: 1 } }, /crash/],
     [{ faults: { crash: -1 } }, /worlds\.faults\.crash/],
+    [{ bound: { timeout: 2 } }, /bounds/],
+    [{ bounds: 2 }, /worlds\.bounds to be an object/],
+    [{ bounds: { timeouts: 2 } }, /timeout/],
+    [{ bounds: { crash: 2 } }, /bounds in worlds\.bounds/],
+    [{ bounds: { timeout: 2.5 } }, /worlds\.bounds\.timeout to be a whole number/],
   ])('rejects %j', (given, message) => {
     expect(() => parse(given)).toThrow(message)
   })

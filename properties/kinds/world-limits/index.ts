@@ -75,7 +75,8 @@ export const namedBoundsOf = (protocol: AnyProtocol, name: BudgetName): number[]
 export function isWithinBounds(suite: LimitedSuite, budgets: Budgets): boolean {
   const limits = boundLimitsOf(suite)
   return BOUNDS.every(
-    (name) => budgets[name] <= (limits[name] ?? Infinity) || namedBoundsOf(suite.protocol, name).includes(budgets[name]),
+    (name) =>
+      budgets[name] <= (limits[name] ?? Infinity) || namedBoundsOf(suite.protocol, name).includes(budgets[name]),
   )
 }
 
@@ -109,7 +110,8 @@ export function parseWorldLimits(protocol: AnyProtocol, given: unknown): WorldLi
       throw unknownNameError(name, 'fields in worlds', field, [...new Set([...Object.keys(fields), 'bounds'])])
     const declared = fields[field]!
     if (limit === undefined || isSize(limit)) continue
-    if (!('budgets' in declared) || !isObject) throw invalid(`worlds.${field} to be the largest size, as a number`, limit)
+    if (!('budgets' in declared) || !isObject)
+      throw invalid(`worlds.${field} to be the largest size, as a number`, limit)
     expectSizes(field, 'budgets', limit, Object.keys(declared.budgets))
   }
   return given as WorldLimits

@@ -72,7 +72,8 @@ function goalsOf(state: CheckState): { open: string[]; until: string[] } {
     )
   // The first search has looked for violations of the promises, and with more effect than the few steps of a quick round have.
   // Those steps are then spent only on a witness that the suite expects and that is still missing.
-  const isCovered = plan.followsFirstSearch && plan.quick !== undefined && !plan.guided?.isRequested && !isBeyondQuick(state)
+  const isCovered =
+    plan.followsFirstSearch && plan.quick !== undefined && !plan.guided?.isRequested && !isBeyondQuick(state)
   if (isCovered && open.every((each) => each.expected === 'holds' && !isReachability(each)))
     return { open: [], until: [] }
   return { open: open.map(({ name }) => name), until: decisive.map(({ name }) => name) }

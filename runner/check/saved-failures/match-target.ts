@@ -6,7 +6,15 @@
 
 import { basename, resolve } from 'node:path'
 import { noSuchName } from '../../../kernel/base/index.js'
-import { type Budgets, canonicalText, catchModelError, type Json, ModelError, protocolName, toJson } from '../../../kernel/index.js'
+import {
+  type Budgets,
+  canonicalText,
+  catchModelError,
+  type Json,
+  ModelError,
+  protocolName,
+  toJson,
+} from '../../../kernel/index.js'
 import { buildCluster } from '../../../kernel/system/index.js'
 import type { Suite } from '../../../properties/index.js'
 import { isAssertionsProperty } from '../../../properties/internal.js'
@@ -107,7 +115,8 @@ function isSettingOf(target: Target, entry: DatabaseEntry): boolean {
   const { raised } = entry.trace.origin
   if (raised === undefined) return target.raised === undefined && isConfigOf(target, entry)
   const { protocol, config, replacedBudgets: faults } = target
-  if (!isSameConfig(raised.config, target.raised?.config ?? config) && (target.isWorld || !isConfigOf(target, entry))) return false
+  if (!isSameConfig(raised.config, target.raised?.config ?? config) && (target.isWorld || !isConfigOf(target, entry)))
+    return false
   const cluster = catchModelError(() => buildCluster(protocol, { config, ...(faults && { faults }) }))
   if (cluster instanceof ModelError) return false
   return Object.entries(raised.bounds).every(([name, value]) => cluster.budgets[name as keyof Budgets] >= value)

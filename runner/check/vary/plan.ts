@@ -68,7 +68,12 @@ export async function varyPlan(words: readonly string[], flags: CheckFlags): Pro
   }
   const whole = reproduction.isOverview ? undefined : await checkPlan(words, rest)
   const isVaried = (each: AnyProperty): boolean => targets.some(({ properties }) => properties.includes(each))
-  const narrowed = (each: Target): Target => ({ ...each, properties: each.properties.filter(isVaried), notSampled: [], scripts: [] })
+  const narrowed = (each: Target): Target => ({
+    ...each,
+    properties: each.properties.filter(isVaried),
+    notSampled: [],
+    scripts: [],
+  })
   const groups = whole?.groups.map((group) => ({ ...group, targets: group.targets.map(narrowed) }))
   const effort = reproduction.isOverview ? OVERVIEW_EFFORT : EFFORT
   // Worlds scale with the runs of an ordinary check, whose default stands for the default scenarios and their runs.

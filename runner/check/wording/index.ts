@@ -17,4 +17,12 @@ export {
 export { findUnchecked, type Unchecked } from './unchecked.js'
 export { coveredBudgets, unexercisedWarnings } from './unexercised.js'
 export { warningLines, warningsJson } from './warnings.js'
-export { failedWorldText, raisedBoundsText, skippedWorlds, worldCommand, worldFlags, worldLimitLines, worldsText } from './worlds-text.js'
+export {
+  failedWorldText,
+  raisedBoundsText,
+  skippedWorlds,
+  worldCommand,
+  worldFlags,
+  worldLimitLines,
+  worldsText,
+} from './worlds-text.js'

@@ -63,7 +63,10 @@ async function searchBounds(suite: Suite, named: readonly PlannedTarget[], world
   )
   if (configs.length === 0 || suite.worlds === false) return {}
   const rounds = configs.map(({ target, plan }) =>
-    new TargetCheck({ pool, target, plan, stop }, safetyPhases(() => false)).nextRound(),
+    new TargetCheck(
+      { pool, target, plan, stop },
+      safetyPhases(() => false),
+    ).nextRound(),
   )
   const outcomes = (await Promise.all(rounds)).map(({ outcome }) => outcome)
   const search = new BoundsSearch(configs, worlds, context)

@@ -79,7 +79,10 @@ export class RaisedProbe {
   }
 
   /** Checks the failure as the printed command does. Returns `undefined` if that check finds nothing. */
-  async confirm({ target: whole, property, path }: RaisedFailure, effort: ProbeEffort): Promise<TargetOutcome | undefined> {
+  async confirm(
+    { target: whole, property, path }: RaisedFailure,
+    effort: ProbeEffort,
+  ): Promise<TargetOutcome | undefined> {
     const { stop, checkWorld } = this.context
     const target = property === undefined ? whole : { ...whole, properties: [property] }
     const limits = path === undefined ? { runs: effort.runs, searchStates: effort.states } : { start: path }
@@ -111,7 +114,10 @@ export class RaisedProbe {
     // Only shrinking decides whether a run that cannot finish is a violation. Any other finding needs no trace yet.
     const isShrunk = (name: string): boolean =>
       target.properties.some((each) => each.name === name && isQuiescenceProperty(each))
-    const { runs, properties, error, ledger } = await new TargetCheck({ pool, target, plan, stop }, safetyPhases(isShrunk)).run()
+    const { runs, properties, error, ledger } = await new TargetCheck(
+      { pool, target, plan, stop },
+      safetyPhases(isShrunk),
+    ).run()
     const violated = properties.filter((each) => hasUnexpectedViolation([each]) || isUnlisted(each))
     const first = violated.find(({ lemma }) => !lemma) ?? violated[0]
     const property = target.properties.find(({ name }) => name === first?.name)
@@ -121,7 +127,11 @@ export class RaisedProbe {
     return { runs, failure: hasThrown ? { target, property, path: ledger.error?.origin?.run } : undefined }
   }
 
-  async #isSharedByBase(checked: TargetOutcome, property: AnyProperty | undefined, path: number | undefined): Promise<boolean> {
+  async #isSharedByBase(
+    checked: TargetOutcome,
+    property: AnyProperty | undefined,
+    path: number | undefined,
+  ): Promise<boolean> {
     const { pool, stop } = this.context
     const { target, counterexamples } = checked
     if (shippedBaseOf(target.suite, property) === undefined) return false

@@ -41,7 +41,8 @@ export function savedWorldsOf(lead: Target): SavedWorld[] {
     const config = Object.fromEntries(changed)
     const cluster = catchModelError(() => buildCluster(protocol, { config }))
     const exceedsBounds = !(cluster instanceof ModelError) && !isWithinBounds(suite, cluster.budgets)
-    if (isWithinLimits(whole, suite.worlds || {}) && !exceedsBounds) return { config, smallest, property: trace.property.name }
+    if (isWithinLimits(whole, suite.worlds || {}) && !exceedsBounds)
+      return { config, smallest, property: trace.property.name }
     retireEntry(entry)
     return []
   })

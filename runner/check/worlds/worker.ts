@@ -4,8 +4,8 @@
  */
 import {
   failsToo,
-  type SharedFailure,
   ScenarioSpace,
+  type SharedFailure,
   type ShrunkWorld,
   WorldChecker,
   type WorldFailure,
@@ -83,7 +83,10 @@ function shrink(
   return { ...shrunk, isSharedByBase: isSharedByBase(space.suite, { ...shrunk, depth: request.depth }) }
 }
 
-export async function answerRaisedBase({ target, failure }: RaisedBaseJob): Promise<Pick<ShrunkFailure, 'isSharedByBase'>> {
+export async function answerRaisedBase({
+  target,
+  failure,
+}: RaisedBaseJob): Promise<Pick<ShrunkFailure, 'isSharedByBase'>> {
   const { suite } = await loadWireTarget(target)
   return { isSharedByBase: isSharedByBase(suite, { ...failure, config: target.config, faults: target.faults }) }
 }

@@ -59,7 +59,7 @@ const fewVotes = always<ViewOf<typeof twoPhaseCommit>>(
 export const ofBase = suite(twoPhaseCommit, [fewVotes])
 export const inherited = suite(withEnoughVotes('inherited', 'wait'), [fewVotes])
 
-const { role, next, send, complete, protocol } = vocabulary<{
+const { role, next, send, complete, protocol, variant } = vocabulary<{
   role: 'gateway' | 'store'
   message: { type: 'add'; id: string }
   operation: { f: 'add' }
@@ -97,11 +97,24 @@ const dedup = protocol({
   faults: ({ faults }) => faults,
 })
 
-export const own = suite(dedup, [
-  always<ViewOf<typeof dedup>>(
-    'each request is counted at most once',
-    ({ nodes, history }) => nodes.store[0]!.total <= history.filter(({ type }) => type === 'invoke').length,
-  ),
+type DedupView = ViewOf<typeof dedup>
+const isCountedOnce = ({ nodes, history }: DedupView): boolean =>
+  nodes.store[0]!.total <= history.filter(({ type }) => type === 'invoke').length
+const countedOnce = always<DedupView>('each request is counted at most once', isCountedOnce, {
+  refuted: () => undefined,
+})
+export const own = suite(dedup, [countedOnce])
+/** Its base fails in the same worlds, but is the user's own too. */
+export const ownVariant = suite(variant(dedup, 'durable', { store: { durable: ['total'] } }), [countedOnce])
+
+const smallTotal = always<DedupView>('the total is small', ({ nodes }) => nodes.store[0]!.total <= 2, {
+  only: ['default'],
+})
+const renamed = (name: string) => protocol({ ...dedup.definition, name })
+export const unlisted = suite(renamed('unlisted'), [smallTotal])
+export const unlistedAndWrong = suite(renamed('unlisted-and-wrong'), [
+  smallTotal,
+  always<DedupView>('each request is counted at most once', isCountedOnce),
 ])
 
 const timers = vocabulary<{

@@ -1,6 +1,4 @@
 /** How wide a pass is: general configurations, late messages, raised bounds, and the lines that state all this. */
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { folder, model, quickly } from '../run.js'
 
@@ -10,50 +8,25 @@ const check = (file: string, flags = '', cwd = folder()) =>
   quickly(['check', file, '--workers', '1', ...flags.split(' ').filter(Boolean)], { cwd })
 
 describe('beyond the declared bounds', () => {
-  test('a violation is drawn and named in the last line, does not count, and its command fails', async () => {
-    const cwd = folder()
-    const { code, stdout } = await check(`${RETRY_WINDOW}/oneRetry`, '', cwd)
-    expect(code).toBe(0)
+  test('a violation with one more timeout fails the check', async () => {
+    const { code, stdout } = await check(`${RETRY_WINDOW}/oneRetry`)
+    expect(code).toBe(1)
     expect(stdout).toContain('VIOLATED: charged at most once')
-    expect(oneLine(stdout)).toMatch(
-      /Passed\. Proved for this scope: all 5 states\. The model passes, but fails beyond the declared bounds: with 2 timeouts, [^.]*\. $/,
-    )
     expect(oneLine(stdout)).toContain('Scope 1 shop, 1 bank; no faults, at most 1 timeout ')
-    const [, target, faults] = /^To check it there: faultline check (\S+) --config default --faults '(.*)'$/m.exec(
-      stdout,
-    )!
-    expect((await check(target!, `--config default --faults ${faults} --no-database`, cwd)).code).toBe(1)
-    // It is no saved failure.
-    expect((await check(`${RETRY_WINDOW}/oneRetry`, '', cwd)).stdout).not.toContain('.faultline')
+    expect(oneLine(stdout)).toContain('It needs 2 timeouts.')
   })
 
-  test('JSON and --vary report it too', async () => {
-    const cwd = folder()
-    const { verdict, targets } = JSON.parse((await check(`${RETRY_WINDOW}/oneRetry`, '--json', cwd)).stdout)
-    const { proved, beyondBounds } = targets[0]
-    expect({ verdict, proved, raised: beyondBounds.raised }).toEqual({
-      verdict: 'valid',
-      proved: true,
-      raised: { timeout: 2 },
-    })
-    expect(JSON.parse(readFileSync(join(cwd, beyondBounds.counterexamples[0].trace), 'utf8')).steps).toHaveLength(5)
-    const { varied } = JSON.parse((await check(`${RETRY_WINDOW}/oneRetry`, '--vary --scenarios 2 --json')).stdout)
-    expect(varied[0].beyondBounds).toMatchObject([{ config: 'default', raised: { timeout: 2 } }])
-  })
-
-  test('so is a handler that throws', async () => {
-    const { code, stdout } = await check(`${RETRY_WINDOW}/throwing`)
-    expect(code).toBe(0)
-    expect(stdout).toContain('too many copies')
-    expect(oneLine(stdout)).toContain(
-      'beyond the declared bounds: with 2 timeouts, throwing (default) stops with an error.',
-    )
+  test('a handler that throws there is an error', async () => {
+    const { code, stdout, stderr } = await check(`${RETRY_WINDOW}/throwing`)
+    expect(code).toBe(254)
+    expect(stdout + stderr).toContain('too many copies')
+    expect(oneLine(stdout)).toContain('stops with an error when the bounds of default are raised. It needs 2 timeouts.')
   })
 
   test.each(['noRetry', 'oneCopy'])('%s: a bound of zero and a fault budget stay as they are', async (name) => {
     const { code, stdout } = await check(`${RETRY_WINDOW}/${name}`)
     expect(code).toBe(0)
-    expect(stdout).not.toMatch(/beyond the declared bounds/i)
+    expect(stdout).not.toMatch(/raised/)
   })
 })
 

@@ -66,32 +66,48 @@ test.each([
   ['own', 'It needs 5 requests.'],
   ['lastAttempt', 'It needs 16 errors.'],
   ['ownConfigs', 'It needs 4 participants.'],
-  ['inherited', 'It needs 5 participants, and the base fails there too.'],
-])('the failure of %s in a world is only advice, and is not saved', async (name, needs) => {
-  const cwd = folder()
-  const { code, stdout } = await check(name, '', cwd)
+  ['ofBase', 'It needs 5 participants.'],
+  ['ownVariant', 'It needs 5 requests.'],
+])('the failure of %s in a world counts, and is saved', async (name, needs) => {
+  const { code, stdout } = await check(name)
+  expect(code).toBe(1)
+  expect(oneLine(stdout)).toContain(needs)
+  expect(stdout).toContain('.faultline')
+})
+
+test('a failure that the shipped base has too is not counted, and is not saved', async () => {
+  const { code, stdout } = await check('inherited')
   expect(code).toBe(0)
   expect(stdout).toContain('VIOLATED')
-  expect(oneLine(stdout).split('Passed').at(-1)).toContain(needs)
+  expect(oneLine(stdout).split('Passed').at(-1)).toContain('It needs 5 participants, and the base fails there too.')
   expect(stdout).not.toContain('.faultline')
+})
+
+test('a violation that a list of names cannot speak of is shown and is unknown, and hides no failure', async () => {
+  const { code, stdout } = await check('unlisted')
+  expect(code).toBe(2)
+  expect(oneLine(stdout)).toMatch(/total.* in a generated world\. It needs 3 requests\. Unknown: .*as a function/)
+  const both = await check('unlistedAndWrong')
+  expect(both.code).toBe(1)
+  expect(oneLine(both.stdout)).toContain('It needs 5 requests.')
 })
 
 test('a limit of Faultline that a large world exceeds is no failure', async () => {
   const { targets } = JSON.parse((await check('manyTimers', '--json')).stdout)
   expect(targets[0].worlds.largest.operations).toBeGreaterThan(20)
-  expect(targets[0].worlds.advice).toBeUndefined()
+  expect(targets).toMatchObject([{ verdict: 'valid' }])
 })
 
 test.each([
-  ['unworldly', ''],
-  ['bug', '--config three-willing'],
-  ['bug', '--runs 20'],
-  ['bug', '--config willing --path 0'],
-  ['bug', '--faults {"crash":0}'],
-])('%s %s gets no worlds', async (name, flags) => {
+  ['unworldly', '', false],
+  ['bug', '--config three-willing', true],
+  ['bug', '--config willing --path 0', true],
+  ['bug', '--faults {"crash":0}', true],
+])('%s %s gets no worlds, and says so if a flag is the reason', async (name, flags, isMentioned) => {
   const { stdout } = await check(name, flags)
   expect(stdout).toContain('Passed')
-  expect(stdout).not.toContain('generated world')
+  expect(stdout).not.toMatch(/\d generated world/)
+  expect(/Not checked .*generated worlds/.test(oneLine(stdout))).toBe(isMentioned)
 })
 
 describe('a saved failure of a world', () => {
