@@ -81,7 +81,7 @@ const model = protocol({
   name: 'ticks', roles: { node }, cluster: ({ nodes }) => ({ node: nodes }), workload: () => [],
   configs: { six: { nodes: 6 }, seven: { nodes: 7 } }, bounds: { timeout: 30 },
 })
-export const checks = suite(model, [always('few', ({ nodes }) => nodes.node[0].ticks <= 30)])`)
+export const checks = suite(model, [always('few', ({ nodes }) => nodes.node[0].ticks <= 30)], { worlds: false })`)
   expect((await quickly('check model.ts --quick', where)).stdout).toMatch(/a full check: faultline check model\.ts$/m)
 })
 
