@@ -95,7 +95,7 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
 }
 
 /** The runs and the bounded search of a check, which decide its safety properties. */
-export const safetyPhases = (isShrunk: (property: string) => boolean): CheckPhases => ({
+export const safetyPhases = (isShrunk?: (property: string) => boolean): CheckPhases => ({
   opening: [],
   round: [sampleRuns, besideBoundedSearch(shrinkFindings(isShrunk))],
   closing: [listUnexercised],

@@ -5,9 +5,9 @@
  */
 
 import { basename, resolve } from 'node:path'
+import type { BudgetName } from '../../../kernel/base/events/index.js'
 import { noSuchName } from '../../../kernel/base/index.js'
 import {
-  type Budgets,
   canonicalText,
   catchModelError,
   type Json,
@@ -119,7 +119,7 @@ function isSettingOf(target: Target, entry: DatabaseEntry): boolean {
     return false
   const cluster = catchModelError(() => buildCluster(protocol, { config, ...(faults && { faults }) }))
   if (cluster instanceof ModelError) return false
-  return Object.entries(raised.bounds).every(([name, value]) => cluster.budgets[name as keyof Budgets] >= value)
+  return Object.entries(raised.bounds).every(([name, value]) => cluster.budgets[name as BudgetName] >= value)
 }
 
 function isConfigOf({ config, protocol }: Target, { trace }: DatabaseEntry): boolean {

@@ -136,7 +136,7 @@ export class RaisedProbe {
     const { target, counterexamples } = checked
     if (shippedBaseOf(target.suite, property) === undefined) return false
     const trace = property && counterexamples.get(property.name)
-    const failure = { ...this.#origin(path ?? 0), property: property?.name, trace }
+    const failure = { ...this.#origin(path), path: path ?? 0, property: property?.name, trace }
     const job = pool.run({ type: 'raisedBase', target: wireTarget(target, target.replacedBudgets), failure })
     const result = await awaitJob(pool, job, stop)
     return 'answer' in result && result.answer.isSharedByBase

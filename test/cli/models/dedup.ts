@@ -82,7 +82,8 @@ export const custom = suite(dedup, [once], {
   },
 })
 
-export const rejecting = suite(dedup, [once], { scenarios: { config: fc.constant({ window: -1 }) } })
+/** A generated world would show the bug that these scenarios cannot. */
+export const rejecting = suite(dedup, [once], { scenarios: { config: fc.constant({ window: -1 }) }, worlds: false })
 export const idle = suite(dedup, [once], { scenarios: { workload: fc.constant([]) } })
 
 export const byName = suite(
