@@ -45,5 +45,5 @@ export {
   shrinkRun,
   withoutDetours,
 } from './shrink/index.js'
-export type { RaisedBounds, Trace, TraceOrigin, TraceStep } from './trace.js'
+export type { Trace, TraceOrigin, TraceStep } from './trace.js'
 export { formatTrace, parseTraceOfAny, renderTrace, traceKind } from './trace-kind.js'

@@ -92,7 +92,7 @@ export interface TraceLasso {
 
 export type ScriptEnd = 'followed' | 'impossible' | 'undecided'
 
-export interface RaisedBounds {
+interface RaisedBounds {
   /** The configuration whose bounds were raised, as `--config` takes it. */
   readonly config: string | object
   /** The new value of each bound that was raised. */

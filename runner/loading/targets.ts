@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path'
 import type { PropertyVerdict } from '../../explore/index.js'
-import { shownNames, textOrJson } from '../../kernel/base/index.js'
+import { shownNames } from '../../kernel/base/index.js'
 import { isScript } from '../../kernel/base/property-kinds/index.js'
 import { formatWarning } from '../../kernel/guards/index.js'
 import { type AnyProtocol, protocolName, settingNames, settingsToFields } from '../../kernel/index.js'
@@ -26,11 +26,12 @@ import {
   scriptsFor,
   suiteWarnings,
 } from '../../properties/internal.js'
-import type { RaisedBounds } from '../../traces/index.js'
+import type { TraceOrigin } from '../../traces/index.js'
 import { propertyTitle } from '../../traces/index.js'
 import type { TargetFlags } from '../options/across-commands.js'
 import { currentEnvironment } from '../platform/environment.js'
 import { UsageError, unknownName } from '../platform/errors.js'
+import { configName } from './config-name.js'
 import { registerCopies } from './copies.js'
 import { applicableFaults, type FaultBudgets } from './fault-budgets.js'
 import { findByName, listCommand, type ProtocolReference, protocolIn } from './find-protocol.js'
@@ -40,6 +41,8 @@ import { parseModelSpecifier } from './model-specifier.js'
 import { isSelectedByName, resolveTitle, selectedNames, selectorFor } from './property-selection.js'
 import { loadCatalogue, shippedSuites } from './shipped.js'
 import { withCatalogueName } from './usual-names.js'
+
+export { configName }
 
 /** One protocol in one configuration. */
 export interface Target {
@@ -68,21 +71,11 @@ export interface Target {
   /** Set if the check has made up the configuration or its bounds, and neither the suite nor the user named them. */
   readonly isWorld?: true
   /** Present if its bounds are raised: the configuration that it comes from, and the new values. */
-  readonly raised?: RaisedBounds
+  readonly raised?: NonNullable<TraceOrigin['raised']>
 }
 
 export const exhaustiveScopesOf = ({ suite, inheritedScopes }: Target): readonly Exhaustive[] =>
   inheritedScopes ?? suite.exhaustive ?? []
-
-export function configName({
-  config,
-  exhaustive,
-  isWorld,
-  raised,
-}: Pick<Target, 'config' | 'exhaustive' | 'isWorld' | 'raised'>): string {
-  if (raised !== undefined) return `${textOrJson(raised.config)} with raised bounds`
-  return exhaustive?.name ?? (isWorld ? 'generated world' : textOrJson(config))
-}
 
 /** A general configuration has concurrent clients and every fault, and nothing in it is scripted. */
 export const isGeneral = ({ config }: Pick<Target, 'config'>): boolean =>

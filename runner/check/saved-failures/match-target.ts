@@ -7,14 +7,7 @@
 import { basename, resolve } from 'node:path'
 import type { BudgetName } from '../../../kernel/base/events/index.js'
 import { noSuchName } from '../../../kernel/base/index.js'
-import {
-  canonicalText,
-  catchModelError,
-  type Json,
-  ModelError,
-  protocolName,
-  toJson,
-} from '../../../kernel/index.js'
+import { canonicalText, catchModelError, type Json, ModelError, protocolName, toJson } from '../../../kernel/index.js'
 import { buildCluster } from '../../../kernel/system/index.js'
 import type { Suite } from '../../../properties/index.js'
 import { isAssertionsProperty } from '../../../properties/internal.js'

@@ -30,7 +30,7 @@ export interface WorldContext {
 export interface FurtherSearch {
   /** The suite's first configuration in the check. */
   readonly lead: Target
-  readonly findings: Findings
+  readonly findings: WorldFindings
   /** `outcomes` are those of the suite's configurations so far. */
   take(turn: WorldTurn, outcomes: readonly TargetOutcome[]): Promise<void>
   /** Adds what the search did to the outcome of a configuration that reports it. Any other is returned as it is. */
@@ -45,7 +45,7 @@ export const isUnlisted = ({ cause }: TargetOutcome['properties'][number]): bool
 
 export const hasFinding = (outcome: TargetOutcome): boolean => hasFailed(outcome) || outcome.properties.some(isUnlisted)
 
-export class Findings {
+export class WorldFindings {
   /** The check that fails the suite. */
   failure: TargetOutcome | undefined
   /** The first check whose failure the shipped base has too. It changes no verdict. */

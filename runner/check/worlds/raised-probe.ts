@@ -20,7 +20,7 @@ import { hasFinding, isUnlisted, type WorldContext } from './findings.js'
 import type { RaisableBounds } from './raised-target.js'
 import { shippedBaseOf } from './shipped-base.js'
 
-export interface ProbeEffort {
+export interface RaisedEffort {
   readonly runs: number
   /** Runs with the scheduler of generated worlds, which cuts a node off until its peers run out of attempts. */
   readonly longRuns: number
@@ -48,7 +48,7 @@ export class RaisedProbe {
     private readonly context: WorldContext,
   ) {}
 
-  async search(target: Target, { runs, longRuns, states }: ProbeEffort): Promise<ProbeResult> {
+  async search(target: Target, { runs, longRuns, states }: RaisedEffort): Promise<ProbeResult> {
     const usual = await this.#check(target, { start: 0, runs, searchStates: states })
     if (usual.failure !== undefined || longRuns === 0) return usual
     const long = await this.#check(target, { start: FIRST_LONG_RUN, runs: longRuns, searchStates: 0 })
@@ -56,7 +56,7 @@ export class RaisedProbe {
   }
 
   /** Leaves out a bound that the failure does not need, and then bisects the amount by which the others are raised. */
-  async shrink(found: RaisedFailure, effort: ProbeEffort): Promise<RaisedFailure> {
+  async shrink(found: RaisedFailure, effort: RaisedEffort): Promise<RaisedFailure> {
     const { declared } = this.bounds
     const properties = found.property === undefined ? found.target.properties : [found.property]
     let smallest = found
@@ -81,7 +81,7 @@ export class RaisedProbe {
   /** Checks the failure as the printed command does. Returns `undefined` if that check finds nothing. */
   async confirm(
     { target: whole, property, path }: RaisedFailure,
-    effort: ProbeEffort,
+    effort: RaisedEffort,
   ): Promise<TargetOutcome | undefined> {
     const { stop, checkWorld } = this.context
     const target = property === undefined ? whole : { ...whole, properties: [property] }
@@ -94,7 +94,7 @@ export class RaisedProbe {
   }
 
   /** Replays the saved failures of the target. It also gets a short check, in case an edit has only moved the bug. */
-  async replay(target: Target, { runs, states }: ProbeEffort): Promise<TargetOutcome> {
+  async replay(target: Target, { runs, states }: RaisedEffort): Promise<TargetOutcome> {
     const checked = await this.context.checkWorld(target, this.#planOf(target, { runs, searchStates: states }), true)
     return { ...checked, world: this.#origin(undefined) }
   }

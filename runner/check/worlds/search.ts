@@ -17,7 +17,7 @@ import { awaitJob, consumeBatches, SHRINK_GRACE } from '../../workers/deadline.j
 import { hasUnexpectedViolation } from '../goal.js'
 import type { SavedFailure } from '../result.js'
 import type { TargetOutcome, WorldsOutcome } from '../target-outcome.js'
-import { Findings, type FurtherSearch, hasFinding, type WorldContext, type WorldTurn } from './findings.js'
+import { WorldFindings, type FurtherSearch, hasFinding, type WorldContext, type WorldTurn } from './findings.js'
 import type { WorldsPlan } from './plan.js'
 import { savedWorldsOf } from './saved.js'
 import type { JobOnWorld, ShrunkFailure } from './worker.js'
@@ -36,7 +36,7 @@ interface FoundFailure {
 export class WorldSearch implements FurtherSearch {
   /** The first named configuration, whose outcome reports the worlds. */
   readonly lead: Target
-  readonly findings: Findings
+  readonly findings: WorldFindings
   readonly #checked: readonly AnyProperty[]
   #saved: SavedFailure[] = []
   #interrupted: string | undefined
@@ -57,7 +57,7 @@ export class WorldSearch implements FurtherSearch {
     this.#checked = this.lead.suite.properties.filter(
       (each) => isChecked(each) && !isReachability(each) && !isLiveness(each),
     )
-    this.findings = new Findings(this.#checked)
+    this.findings = new WorldFindings(this.#checked)
   }
 
   async take(turn: WorldTurn, outcomes: readonly TargetOutcome[]): Promise<void> {

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { createLinkedProject, vitest } from '../docs-project.js'
 import { faultline, folder, model, quickly, shell } from '../run.js'
 import { observe, projectWith, runShards } from '../sharded.js'
 
@@ -65,6 +66,21 @@ describe('a bug beyond the declared bounds', () => {
     expect(merged.report).toEqual(report)
     expect(merged.stderr).not.toContain('random runs')
   })
+})
+
+test('in Vitest, raised bounds fail the test of their property, and a world fails its own', async () => {
+  const cwd = createLinkedProject()
+  for (const name of ['attempts.ts', 'worlds.ts']) writeFileSync(join(cwd, name), readFileSync(model(name)))
+  const source = `import { testSuite } from 'faultline/vitest'
+import { fifth, limited } from './attempts.js'
+import { own } from './worlds.js'
+for (const suite of [fifth, limited, own]) testSuite(suite, { runs: 200 })`
+  writeFileSync(join(cwd, 'bounds.test.ts'), source)
+  const { stdout, stderr } = await vitest(cwd, './bounds')
+  expect(stdout).toMatch(/Tests +3 failed \| 5 passed/)
+  expect(stderr).toContain('It needs 5 timeouts.')
+  expect(stderr).toContain('add this option to the suite: { worlds: { bounds: { timeout: 2 } } }')
+  expect(stderr).toContain('It needs 5 requests.')
 })
 
 describe('a design passes', () => {
