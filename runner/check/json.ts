@@ -87,8 +87,6 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
     verdict: outcome.verdict,
     asExpected: outcome.asExpected,
     ...(isHarmlessBug(outcome) && { noLongerCaught: true }),
-    // Random runs never cover everything.
-    complete: false,
     proved: isTargetProved(outcome),
     provedScopes: provedScopesOf(outcome).map((scope) => ({
       ...scopeLimits(scope.budgets, outcome.budgets!),
@@ -167,12 +165,12 @@ function counterexampleJson(
   if (!trace) return undefined
   const file = files.get(outcome)?.get(name)
   const saved = savedFailureFile(outcome.saved, name)
-  const { minimality, origin, lasso } = trace
+  const { minimality, origin, lasso, stream } = trace
   return {
     property: name,
     length: trace.steps.length,
     minimality,
-    run: origin.run,
+    ...(stream === undefined ? { run: origin.run } : { run: null, stream }),
     ...(lasso && { lasso: { stem: lasso.start, cycle: trace.steps.length - lasso.start } }),
     ...(file === undefined ? {} : { trace: file }),
     ...(saved === undefined ? {} : { from: saved }),

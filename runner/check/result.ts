@@ -53,8 +53,6 @@ export interface TargetOutput {
   readonly asExpected: boolean | null
   /** Present for a planted bug of the original that was not caught in an edited copy. That counts as expected. */
   readonly noLongerCaught?: true
-  /** Always false, because random runs are not exhaustive. See `proved`. */
-  readonly complete: false
   /**
    * Whether a search visited every reachable state of this configuration, and every safety property that is expected to hold
    * does so, not vacuously. False if there is no such property.
@@ -199,8 +197,10 @@ export interface CounterexampleOutput {
   /** Steps after shrinking. */
   readonly length: number
   readonly minimality: Trace['minimality']
-  /** The random run that found it, for the `path` option; null if a search found it. */
+  /** The random run that found it, for the `path` option; null if a search found it, or it has a `stream`. */
   readonly run: number | null
+  /** The stream of random values on which real code fails, unless it is the usual one. */
+  readonly stream?: number
   readonly lasso?: LassoLengths
   /** The file that it was written to. */
   readonly trace?: string
