@@ -62,7 +62,7 @@ export const SAMPLING_OPTIONS = inGroup('Effort', {
     defaultText: '30 per run, shared by the configurations',
     see: 'searching/guided.md',
   }),
-  /** The only strategy of guided search: `phases`, `bursts` or `conflicts`. Default: all take turns, or `phases` if `guided` is given. */
+  /** The only strategy of guided search: `phases`, `bursts` or `conflicts`. Default: all take turns, or `phases` if `guided` is below its default. */
   strategy: option(
     oneOf<GuidedStrategyName>(['phases', 'bursts', 'conflicts']),
     'use only this strategy of guided search: phases, bursts or conflicts',
@@ -143,6 +143,8 @@ export interface CheckFlags extends FlagsOf<typeof CHECK_OPTIONS> {
   readonly expectationsOnly?: boolean
   /** Each property is a test of its own, which needs its result even if another is violated. */
   readonly testsEachProperty?: boolean
+  /** Leave out generated worlds and raised bounds, because other tests of the suite have them. */
+  readonly skipsWorlds?: boolean
   /** The only output is the text report, so a counterexample that it leaves out is not needed. */
   readonly isTextOnly?: boolean
   /** The files that folders and patterns among the targets were expanded to. */

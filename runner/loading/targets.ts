@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path'
 import type { PropertyVerdict } from '../../explore/index.js'
-import { shownNames, textOrJson } from '../../kernel/base/index.js'
+import { shownNames } from '../../kernel/base/index.js'
 import { isScript } from '../../kernel/base/property-kinds/index.js'
 import { formatWarning } from '../../kernel/guards/index.js'
 import { type AnyProtocol, protocolName, settingNames, settingsToFields } from '../../kernel/index.js'
@@ -26,10 +26,12 @@ import {
   scriptsFor,
   suiteWarnings,
 } from '../../properties/internal.js'
+import type { TraceOrigin } from '../../traces/index.js'
 import { propertyTitle } from '../../traces/index.js'
 import type { TargetFlags } from '../options/across-commands.js'
 import { currentEnvironment } from '../platform/environment.js'
 import { UsageError, unknownName } from '../platform/errors.js'
+import { configName } from './config-name.js'
 import { registerCopies } from './copies.js'
 import { applicableFaults, type FaultBudgets } from './fault-budgets.js'
 import { findByName, listCommand, type ProtocolReference, protocolIn } from './find-protocol.js'
@@ -39,6 +41,8 @@ import { parseModelSpecifier } from './model-specifier.js'
 import { isSelectedByName, resolveTitle, selectedNames, selectorFor } from './property-selection.js'
 import { loadCatalogue, shippedSuites } from './shipped.js'
 import { withCatalogueName } from './usual-names.js'
+
+export { configName }
 
 /** One protocol in one configuration. */
 export interface Target {
@@ -64,19 +68,14 @@ export interface Target {
   readonly replacedBudgets?: FaultBudgets
   /** Operations that replace the protocol's workload. */
   readonly workload?: WorkloadJson
-  /** Set if `config` was generated, and not named by the suite or the user. */
+  /** Set if the check has made up the configuration or its bounds, and neither the suite nor the user named them. */
   readonly isWorld?: true
+  /** Present if its bounds are raised: the configuration that it comes from, and the new values. */
+  readonly raised?: NonNullable<TraceOrigin['raised']>
 }
 
 export const exhaustiveScopesOf = ({ suite, inheritedScopes }: Target): readonly Exhaustive[] =>
   inheritedScopes ?? suite.exhaustive
-
-export const configName = ({
-  config,
-  exhaustive,
-  isWorld,
-}: Pick<Target, 'config' | 'exhaustive' | 'isWorld'>): string =>
-  exhaustive?.name ?? (isWorld ? 'generated world' : textOrJson(config))
 
 /** A general configuration has concurrent clients and every fault, and nothing in it is scripted. */
 export const isGeneral = ({ config }: Pick<Target, 'config'>): boolean =>

@@ -13,6 +13,8 @@ export interface WireTarget {
   readonly config: string | object
   readonly faults: FaultBudgets
   readonly workload?: Target['workload']
+  /** Set for a generated world, and for raised bounds. Such a job is no part of the work on a configuration of the check. */
+  readonly isWorld?: true
   /** Raises the clock's horizon to this tick. */
   readonly lastTick?: number | undefined
   /** The stream of random values. Default: 0. */
@@ -30,12 +32,13 @@ export function wireTarget(
   faults: FaultBudgets,
   scheduler = schedulerDefault.name,
 ): WireTarget {
-  const { reference, config, workload, stream, properties } = target
+  const { reference, config, workload, stream, properties, isWorld } = target
   return {
     reference,
     config,
     faults: applicableFaults(target, faults),
     ...(workload && { workload }),
+    ...(isWorld && { isWorld }),
     ...(stream && { stream }),
     scheduler,
     properties: properties.map(({ name }) => name),
