@@ -2,7 +2,7 @@
 import { hasOwnCode } from '../../../explore/analyses/direct/index.js'
 import { type AnyProtocol, isShipped } from '../../../kernel/index.js'
 import type { AnyProperty, Suite } from '../../../properties/index.js'
-import { baseOfProperty } from '../../../properties/kinds/origin/index.js'
+import { baseOfProperty, isRepaired } from '../../../properties/kinds/origin/index.js'
 import { changedBaseOf } from '../../loading/changed-base.js'
 
 export interface ShippedBase {
@@ -11,8 +11,9 @@ export interface ShippedBase {
   readonly property: AnyProperty | undefined
 }
 
-/** `property` is absent if the model threw. A promise that only the user's suite makes has no base. */
+/** `property` is absent if the model threw. A promise that only the user's suite makes, as with `repaired`, has no base. */
 export function shippedBaseOf(suite: Suite, property: AnyProperty | undefined): ShippedBase | undefined {
+  if (property !== undefined && isRepaired(suite, property.name)) return undefined
   const inherited = property && baseOfProperty(suite, property)
   if (inherited !== undefined) return isShipped(inherited.protocol) ? inherited : undefined
   const protocol = changedBaseOf(suite) ?? suite.protocol
