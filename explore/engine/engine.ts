@@ -20,7 +20,7 @@ export const NEVER_EXPLORED = NO_NUMBER - 1
 export const WHOLE_STATE = NO_NUMBER - 1
 
 /** Feature flags of a model. Must match `wasm/traits.ts`. */
-export const TRAIT = { fifo: 1, repeats: 2, drops: 4, discounts: 8, forms: 16, narrow: 32 } as const
+export const TRAIT = { fifo: 1, repeats: 2, drops: 4, discounts: 8, forms: 16, narrow: 32, unsent: 64 } as const
 
 /**
  * Built-in projections of a word: its value (for a node, the local state), the inbox, or whether the inbox is empty.

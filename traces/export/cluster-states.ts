@@ -1,4 +1,5 @@
 /** Tracks the cluster state outside the nodes: messages in flight, faults, pending calls and clocks. */
+import { isMessageLoss } from '../../kernel/base/events/index.js'
 import { compareJson, type Json } from '../../kernel/index.js'
 import { conditionBegunBy, NODE_CONDITIONS, NodeConditions } from '../conditions.js'
 import { type Itf, toItf } from '../itf/index.js'
@@ -34,7 +35,7 @@ export class ClusterStates {
 
   take(step: TraceStep): void {
     const { event } = step
-    if (event.type === 'deliver' || event.type === 'lose') this.messages.delete(step.message ?? '')
+    if (event.type === 'deliver' || isMessageLoss(event)) this.messages.delete(step.message ?? '')
     for (const message of step.sent) this.messages.set(message.id, toItf(messageValue(message)))
     for (const id of step.lost) this.messages.delete(id)
     for (const { node, timer, change } of step.timers) {

@@ -3,6 +3,7 @@
  * Source: GitHub Flavored Markdown, github.github.com/gfm.
  */
 
+import { isMessageLoss } from '../../kernel/base/events/index.js'
 import { commandLine } from '../command.js'
 import { citedSteps, partsToProse, sentencesOf } from '../explanation/index.js'
 import { withStartLabel } from '../notes.js'
@@ -29,7 +30,7 @@ export function toMarkdown(trace: Trace, { notes = [], file = 'trace.json' }: Ex
     notes.flatMap(({ label, text, parts = [text] }) => (label === wanted ? [markdownText(partsToProse(parts))] : []))
   const losses = lossPhrases([
     [
-      hasStep(trace, 'deliver', 'lose'),
+      hasStep(trace, 'deliver') || trace.steps.some(({ event }) => isMessageLoss(event)),
       'when each message was sent: its row is the one in which it arrives or is lost',
     ],
     [hasChanges(trace), 'node states: only the changes of each step are listed'],

@@ -53,7 +53,11 @@ export function captionOf(
 
 export const choiceSuffix = (choice: string | undefined): string => (choice === undefined ? '' : ` (choice: ${choice})`)
 
-const FAULT_PREFIXES: Readonly<Record<string, string>> = { lose: 'lost: ', duplicate: 'duplicated: ' }
+const FAULT_PREFIXES: Readonly<Record<string, string>> = {
+  lose: 'lost: ',
+  drop: 'lost in the crash: ',
+  duplicate: 'duplicated: ',
+}
 
 function messageCaption(report: Report, message: ReportMessage, number: number): Omit<StepCaption, 'summary'> {
   const { type, isSwallowed } = report.steps[number - 1]!

@@ -9,7 +9,11 @@ import { operationMark } from './operations.js'
 import type { DiagramIndex } from './spans.js'
 
 // The compiler compares these with the table of events. Importing the table would add it to the script of every page.
-const MESSAGE_FAULTS: Record<EventsWith<{ of: 'message'; category: 'fault' }>, true> = { lose: true, duplicate: true }
+const MESSAGE_FAULTS: Record<EventsWith<{ of: 'message'; category: 'fault' }>, true> = {
+  lose: true,
+  drop: true,
+  duplicate: true,
+}
 const RECOVERY_TYPES: Record<RecoveryName, true> = { restart: true, resume: true, heal: true }
 
 export interface Emphasis {

@@ -1,5 +1,5 @@
 /** Draws the lanes beside each line of text: arrows, pending operations, node faults and partitions. */
-import { isNodeStop } from '../../kernel/base/events/index.js'
+import { isMessageLoss, isNodeStop } from '../../kernel/base/events/index.js'
 import { NodeConditions } from '../conditions.js'
 import type { ClientEvent, Trace, TraceStep } from '../trace.js'
 import { barriersOf } from './barriers.js'
@@ -44,7 +44,7 @@ export class LaneDrawing {
       this.put(line, client, response === undefined ? glyphs.opens : glyphs.acts, 'client')
       if (response === undefined) this.waiting.add(client)
     } else if ('to' in event) {
-      const head = event.type === 'deliver' ? undefined : event.type === 'lose' ? glyphs.lost : glyphs.dash
+      const head = event.type === 'deliver' ? undefined : isMessageLoss(event) ? glyphs.lost : glyphs.dash
       this.drawArrow(line, nodeKey(event.from), nodeKey(event.to), head === undefined ? 'message' : 'fault', head)
     }
     const node = actor ?? ('node' in event ? event.node : undefined)

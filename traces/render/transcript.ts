@@ -2,6 +2,7 @@
  * Renders the trace of a simulation with real servers as a transcript: one line for each statement, with its result and
  * its source. The arrival of a reply gets a line only if another step came before it.
  */
+import { isMessageLoss } from '../../kernel/base/events/index.js'
 import type { SentMessage, TraceStep } from '../trace.js'
 import { Gutter } from './gutter.js'
 import type { Pen } from './pen.js'
@@ -100,7 +101,7 @@ class Transcript {
       const node = plain(`${actorOf(event)}:`)
       return own.length === 0 ? effects : effects.with(0, { phrases: [node, ...effects[0]!.phrases] })
     }
-    if (event.type === 'lose' && isSegment(event.message)) {
+    if ('message' in event && isMessageLoss(event) && isSegment(event.message)) {
       const text = `FAULT what ${event.from} sent to ${event.to} in step ${this.sentAt(step)} is LOST`
       return [{ phrases: [plain(text, 'fault')] }]
     }

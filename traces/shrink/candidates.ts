@@ -1,4 +1,5 @@
 /** Candidate generators shared by our shrinker and the fast-check arbitrary. */
+import { isMessageEvent, isMessageLoss } from '../../kernel/base/events/index.js'
 import type { Run } from '../../kernel/index.js'
 import { continueWith, type LabelledEvent, labelsOf, type Matching, participantsOf } from '../follow/index.js'
 
@@ -76,7 +77,7 @@ export function* withoutLosses(run: Run): IterableIterator<Run> {
 /** Yields the run with the loss at `index` replaced by a delivery; nothing for other events. */
 export function* withDelivery(run: Run, labels: readonly LabelledEvent[], index: number): IterableIterator<Run> {
   const { scheduled, position } = labels[index]!
-  if (scheduled.type !== 'lose') return
+  if (!isMessageEvent(scheduled) || !isMessageLoss(scheduled)) return
   const arrives: LabelledEvent = { scheduled: { ...scheduled, type: 'deliver' }, position }
   yield continueWith(run.prefix(index), [arrives, ...labels.slice(index + 1)], 'content')
 }

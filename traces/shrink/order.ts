@@ -126,8 +126,10 @@ function eventsOf(run: Run): Event[] {
     const kind = kindOf(choice.event)
     // A clock jump touches its node without changing the node's local state.
     const jumped = kind === EVENT.clock ? nodeOf(choice.event) : undefined
+    // So does a drop, which must stay between the crash of the sender and its restart.
+    const sender = kind === EVENT.drop ? system.messages.senderOf(operandOf(choice.event)) : undefined
     const nodes = system.cluster.nodes.flatMap((_, node) =>
-      before[node] === after[node] && node !== jumped ? [] : [`node ${node}`],
+      before[node] === after[node] && node !== jumped && node !== sender ? [] : [`node ${node}`],
     )
     const acting = reaction === undefined ? [] : [`node ${system.locals.nodeOf(reaction.before)}`]
     const { observers } = system

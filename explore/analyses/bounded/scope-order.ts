@@ -1,5 +1,5 @@
 /** Orders the smaller scopes of a configuration: its cluster and workload, with lower budgets for faults and timeouts. */
-import type { BudgetName } from '../../../kernel/base/events/index.js'
+import { type BudgetName, isPartOfCrash } from '../../../kernel/base/events/index.js'
 import type { Budgets } from '../../../kernel/index.js'
 import { FAULT_GROUPS } from './restrictions.js'
 
@@ -89,7 +89,10 @@ export class ScopeOrder {
       const allowance = levels[i] === declared[names[0]!] ? Infinity : levels[i]!
       for (const name of names) allowances.set(name, (allowances.get(name) ?? 0) + allowance)
     }
-    const lowered = [...allowances].map(([name, allowance]) => [name, Math.min(declared[name], allowance)])
+    // Fewer crashes are a smaller scope, but each of them still loses as many messages as declared.
+    const limitOf = (name: BudgetName, allowance: number): number =>
+      isPartOfCrash(name) && allowance > 0 ? declared[name] : Math.min(declared[name], allowance)
+    const lowered = [...allowances].map(([name, allowance]) => [name, limitOf(name, allowance)])
     const budgets: Budgets = { ...declared, ...Object.fromEntries(lowered) }
     // The command that repeats the proof gives its bound, which then counts every timer.
     return { levels, expectedStates, budgets: budgets.timeout < declared.timeout ? withSharedBound(budgets) : budgets }

@@ -1,5 +1,5 @@
 /** The scenarios that a suite allows, derived from the declarations of its protocol. */
-import { BUDGETS, isBound, RECOVERIES } from '../../../kernel/base/events/index.js'
+import { BUDGETS, isBound, isPartOfCrash, RECOVERIES } from '../../../kernel/base/events/index.js'
 import { isLiveness, isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyField, type AnyProtocol, catchModelError, ModelError, samplesOf } from '../../../kernel/index.js'
 import { buildCluster, type Cluster, type WorkloadJson } from '../../../kernel/system/index.js'
@@ -36,8 +36,8 @@ export interface VariedField {
   readonly isWorkload: boolean
 }
 
-/** Lowering one of these would weaken an assumption, such as "crashed nodes restart", instead of removing a fault. */
-const NOT_FAULTS: readonly string[] = [...RECOVERIES, ...BUDGETS.filter(isBound)]
+/** Lowering one of these would change an assumption, such as "crashed nodes restart", instead of removing a fault. */
+const NOT_FAULTS: readonly string[] = [...RECOVERIES, ...BUDGETS.filter(isBound), ...BUDGETS.filter(isPartOfCrash)]
 
 export class ScenarioSpace {
   /** The configurations that scenarios start from. */

@@ -6,6 +6,7 @@ import { ListInterner } from './lists.js'
 /** Must match `wasm/nodes.ts`. */
 const KIND_BITS = 2
 const MESSAGE_EVENTS = [undefined, EVENT.deliver, EVENT.lose, EVENT.duplicate]
+const IN_CRASH = 1 << 30
 const NO_NODE = -1
 
 const messageEventOf = (id: number): number | undefined => MESSAGE_EVENTS[id & ((1 << KIND_BITS) - 1)]
@@ -34,6 +35,7 @@ export class StimulusIds {
 
   /** Returns the key of the `StepEvent`. */
   eventKeyOf(id: number): number {
+    if (id & IN_CRASH) return eventOf(EVENT.drop, (id ^ IN_CRASH) >>> KIND_BITS)
     const kind = messageEventOf(id)
     if (kind !== undefined) return eventOf(kind, id >>> KIND_BITS)
     const [node, stimulus, toggle] = this.#lists.listOf(id >>> KIND_BITS) as [number, number, number?]

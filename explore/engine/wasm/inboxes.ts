@@ -5,7 +5,7 @@
 import { NO_NUMBER } from './host'
 import { get, put, reserve } from './memory'
 import { ENVELOPES, INBOX_IDS, INBOXES, STASH } from './memory-map'
-import { FIFO, has, REPEATS } from './traits'
+import { FIFO, has, REPEATS, UNSENT } from './traits'
 
 export const EMPTY: u32 = 0
 const INBOX: usize = 12
@@ -14,6 +14,16 @@ const ENVELOPE: usize = 16
 export const DELIVERY: usize = 4
 export const LOSS: usize = 8
 export const DUPLICATION: usize = 12
+/** With the fault `unsent`, it goes on: the gate of a drop, the sender, and a change that fails while the sender is up. */
+const LONG_ENVELOPE: usize = 28
+export const DROP: usize = 16
+export const SENDER: usize = 20
+export const WHILE_DOWN: usize = 24
+
+export function envelopeBytes(): usize {
+  return has(UNSENT) ? LONG_ENVELOPE : ENVELOPE
+}
+
 /** Saves a message popped from an inbox. An explicit stack, because inboxes can be too long for recursion. */
 export function stash(index: u32, envelope: u32): void {
   store<u32>(reserve(STASH, (<usize>index) << 2, 4), envelope)
@@ -55,7 +65,7 @@ function append(prefix: u32, envelope: u32): u32 {
 }
 
 export function envelopeAt(envelope: u32): usize {
-  return load<usize>(ENVELOPES) + <usize>envelope * ENVELOPE
+  return load<usize>(ENVELOPES) + <usize>envelope * envelopeBytes()
 }
 
 export function rankOf(envelope: u32): u32 {
@@ -86,6 +96,14 @@ export function without(inbox: u32, envelope: u32): u32 {
   let stashed: u32 = 0
   let at = inbox
   for (; lastOf(at) !== envelope || isCopied(prefixOf(at), envelope); at = prefixOf(at)) stash(stashed++, lastOf(at))
+  return appendStashed(prefixOf(at), stashed)
+}
+
+/** Removes the last copy of a message, which must be present. */
+export function withoutLast(inbox: u32, envelope: u32): u32 {
+  let stashed: u32 = 0
+  let at = inbox
+  for (; lastOf(at) !== envelope; at = prefixOf(at)) stash(stashed++, lastOf(at))
   return appendStashed(prefixOf(at), stashed)
 }
 

@@ -13,6 +13,8 @@ export const IGNORES_OBSOLETE_SENDS: u32 = 8
 export const HOST_CANONICALISES: u32 = 16
 /** A machine of at most four 16-bit words, whose rows concatenate directly into keys. */
 export const NARROW: u32 = 32
+/** The fault `unsent` has a budget. */
+export const UNSENT: u32 = 64
 
 export function has(trait: u32): bool {
   return (load<u32>(TRAITS) & trait) !== 0

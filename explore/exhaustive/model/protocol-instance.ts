@@ -38,7 +38,7 @@ import { clusterOutline } from '../explicit/outline/cluster.js'
 import type { OutlineSource } from '../explicit/outline/index.js'
 import { checkProgress, type EndedSearch } from '../explicit/progress.js'
 import { type StateFinding, stopConditionOf } from '../explicit/property-monitor.js'
-import { deadDelivery } from '../explicit/reduction/concrete-run.js'
+import { unblockingStep } from '../explicit/reduction/concrete-run.js'
 import {
   ClusterDeclarations,
   clusterVerdicts,
@@ -261,7 +261,7 @@ export class ProtocolInstance implements ModelInstance {
     if (!isStep || !isStepProperty(property)) return run
     const violatingChoice = () => this.judge.stepsOf(property).violatingChoice(run.last, this.space.mayHappen)
     for (let choice = violatingChoice(); ; choice = violatingChoice()) {
-      const next = choice ?? deadDelivery(this.reduced, run.last)
+      const next = choice ?? unblockingStep(this.reduced, run.last)
       if (next === undefined) throw this.reduced.irreproducible()
       run.take(next)
       if (choice !== undefined) return run

@@ -23,7 +23,7 @@ import { withSchedule } from '../../state-space/path.js'
 import type { TraceBuilder } from '../explicit/counterexample.js'
 import type { SearchAttempt } from '../explicit/model-checker.js'
 import type { StateFinding } from '../explicit/property-monitor.js'
-import { concreteRunAlong, deadDelivery } from '../explicit/reduction/concrete-run.js'
+import { concreteRunAlong, unblockingStep } from '../explicit/reduction/concrete-run.js'
 import { ClusterDeclarations, ReducedSpace, reductionReport, representative } from '../explicit/reduction/index.js'
 import type { SearchReport } from '../explicit/search-report.js'
 import { findUnusedHandlers, hasRunHandler } from '../explicit/unused-handlers.js'
@@ -290,7 +290,7 @@ export class SymbolicChecker implements SearchAttempt {
       let length = this.#judge.failsAt(whole, property)
       while (length === undefined) {
         const steps = this.#judge.stepsOf(property)
-        const choice = steps.violatingChoice(whole.last) ?? deadDelivery(this.#reduced, whole.last)
+        const choice = steps.violatingChoice(whole.last) ?? unblockingStep(this.#reduced, whole.last)
         if (choice === undefined) break
         whole.take(choice)
         length = this.#judge.failsAt(whole, property)

@@ -108,6 +108,7 @@ export class NodeSteps {
   #take(kind: number, operation: number, local: number, rest: WordSet, isInternal: boolean, sink: StepSink): void {
     const { locals } = this.#system
     if (kind === EVENT.lose || kind === EVENT.duplicate) this.#loseOrDuplicate(kind, local, rest, isInternal, sink)
+    else if (kind === EVENT.drop) this.#dropUnsent(local, rest, isInternal, sink)
     else if (KINDS[kind]!.of === 'node') this.#affectNode(kind, local, rest, sink)
     else if (!locals.canStep(local) && !(this.#system.losesInCrashes && INPUT_KINDS.includes(kind))) return
     else if (kind === EVENT.deliver) this.#deliver(local, rest, isInternal, sink)
@@ -154,6 +155,19 @@ export class NodeSteps {
         edit([OPCODE.require, letter], [OPCODE.enqueue, letter])
       }
     })
+  }
+
+  /** Drops each message from the node. This is a step of the sender, because only that knows whether it is down. */
+  #dropUnsent(local: number, rest: WordSet, isInternal: boolean, sink: StepSink): void {
+    const { locals, cluster, messages } = this.#system
+    if (locals.isUp(local) || isInternal !== this.#freeKinds.includes(EVENT.drop)) return
+    const editor = this.#editor
+    for (const receiver of cluster.nodes.keys())
+      editor.sets.forEachEdge(this.inboxes.all(rest, receiver), (letter) => {
+        const envelope = this.#alphabet.values[letter]!
+        if (messages.senderOf(envelope) !== locals.nodeOf(local) || isExempt(this.#system, EVENT.drop, envelope)) return
+        sink(local, editor.apply(rest, editor.compile([[OPCODE.removeLast, letter]])), this.#plainEffect())
+      })
   }
 
   #affectNode(kind: number, local: number, rest: WordSet, sink: StepSink): void {

@@ -2,7 +2,7 @@
  * Reconstructs a path to a reachable state by walking backwards through the stored sets. Each stored state has a
  * predecessor among them, so the walk backtracks only out of cycles. The kernel confirms every step.
  */
-import { hasFaultThat } from '../../../kernel/base/events/index.js'
+import { hasFaultThat, KINDS } from '../../../kernel/base/events/index.js'
 import { catchModelError, KernelBug, type State } from '../../../kernel/index.js'
 import { STIMULUS, stimulusKind, stimulusOperand, withToggledFlag } from '../../../kernel/system/index.js'
 import { LETTER } from './alphabet.js'
@@ -108,6 +108,7 @@ export class PathFinder {
     ])
     const unchanged: LastStep = { node: 0, before: state[0]!, consumed: NO_MESSAGE, sent: [] }
     const canInject = hasFaultThat(budgets, 'duplicates') || hasFaultThat(budgets, 'forges')
+    const canLose = KINDS.some(({ losesMessage, budget }) => losesMessage && budgets[budget!.name] > 0)
     const injected = canInject ? [...new Set(system.inFlight(state))] : []
     const injections = injected.map((envelope) => ({ ...unchanged, sent: [alphabet.message(envelope)] }))
     const copies = system.cluster.fifo ? injections.map((step): LastStep => ({ ...step, isAdjacentCopy: true })) : []
@@ -117,7 +118,7 @@ export class PathFinder {
       ...ofNodes,
       ...copies,
       ...injections,
-      ...(budgets.loss > 0 ? [{ ...unchanged, consumed: ANY_MESSAGE }] : []),
+      ...(canLose ? [{ ...unchanged, consumed: ANY_MESSAGE }] : []),
     ].sort((a, b) => direction(a) - direction(b))
   }
 

@@ -3,7 +3,7 @@ import { PairTable } from '../../../kernel/base/integers/index.js'
 import type { Alphabet } from './alphabet.js'
 import { NO_WORDS, VERTEX_HEADER, type WordSet, type WordSets } from './diagram/index.js'
 
-/** The first five verbs discard the words to which they do not apply. */
+/** The first six verbs discard the words to which they do not apply. */
 export const OPCODE = {
   /** Removes the letter if it is the first of its rank. */
   dequeue: 0,
@@ -14,10 +14,12 @@ export const OPCODE = {
   require: 3,
   /** Repeats the first copy of the letter. */
   double: 4,
+  /** Removes the letter if it is the last of its rank. */
+  removeLast: 5,
   /** Adds the letter after those of its rank. */
-  enqueue: 5,
+  enqueue: 6,
   /** Adds the letter unless it is present. Discards words with another letter of its rank. */
-  include: 6,
+  include: 7,
 } as const
 
 export type EditInstruction = readonly [opcode: number, letter: number]
@@ -74,7 +76,10 @@ export class WordEditor {
     let shortened = NO_WORDS
     for (let i = set + VERTEX_HEADER, end = i + cells[set]!; i < end; i += 2) {
       const letter = cells[i]!
-      if (letter === wanted) {
+      if (letter === wanted && opcode === OPCODE.removeLast) {
+        shortened = this.apply(this.#beyond(cells[i + 1]!, rank), this.#suffixes[edit]!)
+        sets.push(letter, this.apply(cells[i + 1]!, edit))
+      } else if (letter === wanted) {
         const rest = this.apply(cells[i + 1]!, this.#suffixes[edit]!)
         if (opcode <= OPCODE.remove) shortened = rest
         else sets.push(letter, opcode === OPCODE.double ? this.#prefixed(letter, rest) : rest)
@@ -82,6 +87,16 @@ export class WordEditor {
         sets.push(letter, this.apply(cells[i + 1]!, edit))
     }
     return sets.union(sets.finish(base), shortened)
+  }
+
+  /** The words whose first letter ranks higher. */
+  #beyond(set: WordSet, rank: number): WordSet {
+    const { sets } = this
+    const base = sets.top
+    sets.forEachEdge(set, (letter, rest) => {
+      if (this.alphabet.ranks[letter]! > rank) sets.push(letter, rest)
+    })
+    return sets.finish(base)
   }
 
   #prefixed(letter: number, rest: WordSet): WordSet {

@@ -92,7 +92,7 @@ export function fairnessFlaw({ weak = [], strong = [] }: Fairness, { cluster }: 
   ])
   const unknown = [...weak, ...strong].find((kind) => !known.has(kind))
   if (unknown === undefined) return strong.includes('invoke') ? strongInvocationFlaw(cluster) : undefined
-  if (Object.hasOwn(EVENT, unknown) || unknown === 'drop')
+  if (Object.hasOwn(EVENT, unknown))
     return `expected fairness of steps (${STEPS.join(', ')}) or of recoveries (${RECOVERIES.join(', ')}), got ${unknown}: faults are never fair`
   return `expected fairness of kinds of step (${[...known].join(', ')}), got ${unknown}`
 }

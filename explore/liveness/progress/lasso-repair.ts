@@ -135,7 +135,7 @@ export class LassoRepair {
     if (untried.length > 0) return untried
     const isStarved = (loss: number): boolean => starved.includes(eventOf(EVENT.deliver, operandOf(loss)))
     return this.#enabledIn(run.last).filter(
-      (event) => kindOf(event) === EVENT.lose && isStarved(event) && !harmful.includes(event),
+      (event) => KINDS[kindOf(event)]!.losesMessage && isStarved(event) && !harmful.includes(event),
     )
   }
 

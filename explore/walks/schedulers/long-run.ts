@@ -3,7 +3,7 @@
  * all nodes, and seldom let a message fall far behind. So what a design has accumulated by the tenth operation would meet neither
  * a fault nor an old message, and no node would run out of attempts.
  */
-import { BUDGETS, EVENT, isBound, KINDS } from '../../../kernel/base/events/index.js'
+import { BUDGETS, EVENT, isBound, isPartOfCrash, KINDS } from '../../../kernel/base/events/index.js'
 import { kindOf, type State, type System } from '../../../kernel/index.js'
 import { type Policy, pick, processOf, type RandomSource, type Scheduler } from './scheduler.js'
 
@@ -68,7 +68,7 @@ class LongRunPolicy implements Policy {
     )
     const start = random.nextInt(1, pick(OUTAGE_WITHIN, random))
     this.#outageStart = this.#chance(OUTAGE_PERCENT) ? start : Infinity
-    const hasPlenty = BUDGETS.some((name) => !isBound(name) && budgets[name] >= BURSTS.budget)
+    const hasPlenty = BUDGETS.some((name) => !isBound(name) && !isPartOfCrash(name) && budgets[name] >= BURSTS.budget)
     this.#hasBursts = this.#chance(BURSTS.percent) && hasPlenty
   }
 

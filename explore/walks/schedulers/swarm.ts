@@ -40,9 +40,10 @@ class SwarmPolicy implements Policy {
     this.#faultPercent = FAULT_PERCENT[random.nextInt(0, FAULT_PERCENT.length - 1)]!
     const canHappen = ({ spends }: EventDefinition) =>
       spends.length > 0 && spends.every((name) => system.cluster.budgets[name] > 0)
-    this.#isUsed = KINDS.map(
-      (kind) => (kind.kind < KINDS_ALWAYS_DRAWN || canHappen(kind)) && random.nextInt(0, 1) === 1,
-    )
+    const isDrawn = (kind: EventDefinition) =>
+      (kind.kind < KINDS_ALWAYS_DRAWN || canHappen(kind)) && random.nextInt(0, 1) === 1
+    // A drop needs a crash, which has its own draw.
+    this.#isUsed = KINDS.map((kind) => kind.kind === EVENT.drop || isDrawn(kind))
   }
 
   choose(_state: readonly number[], steps: readonly number[], faults: readonly number[]): number | undefined {

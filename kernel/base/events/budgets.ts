@@ -36,11 +36,14 @@ export const STOPPING_FAULTS: readonly BudgetName[] = budgetsLimiting(({ stopsNo
 /** Returns the budgets of the faults that a recovery ends. */
 export const faultsEndedBy = (name: BudgetName): BudgetName[] => budgetsLimiting(({ recovery }) => recovery === name)
 
+/** Whether the budget limits what a crash does to its node's messages, and so adds no failure of its own to a scenario. */
+export const isPartOfCrash = (name: string): boolean => BY_BUDGET.get(name)?.messages === 'drops'
+
 /** Returns the faults of which one needs a budget before this budget can be spent. Most budgets have none. */
 export function prerequisitesOf(name: BudgetName): readonly BudgetName[] {
   const { isRecovery, node, spends } = eventOfBudget(name)
   if (isRecovery) return faultsEndedBy(name)
-  return node?.where.up === false ? STOPPING_FAULTS : spends.filter((other) => other !== name)
+  return node?.where.up === false || isPartOfCrash(name) ? STOPPING_FAULTS : spends.filter((other) => other !== name)
 }
 
 const totalOf = (limits: Limits, names: readonly BudgetName[]): number =>

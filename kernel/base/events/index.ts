@@ -9,6 +9,7 @@ export {
   hasPermanentFault,
   isBound,
   isCrashStop,
+  isPartOfCrash,
   prerequisitesOf,
   RECOVERIES,
   recoveriesNeeded,
@@ -22,6 +23,7 @@ export {
   eventDefinitionOf,
   isMessageEvent,
   isMessageFault,
+  isMessageLoss,
   isNodeStop,
   KINDS,
 } from './kinds.js'

@@ -18,6 +18,8 @@ export interface EventDefinition extends Pick<EventRow, 'kind' | 'of'> {
   readonly requires: FaultRequirement | null
   readonly recovery: RecoveryName | null
   readonly messages: MessageEffect | null
+  /** Whether it takes one message out of the network, undelivered. */
+  readonly losesMessage: boolean
   readonly node: NodeRow | null
   readonly stopsNode: boolean
   /** Whether the node loses state. Such an event runs no handler, and leaves the node down. */
@@ -45,6 +47,7 @@ function defineEvent(name: EventName): EventDefinition {
     requires: fault?.requires ?? null,
     recovery: (fault?.recovery ?? null) as RecoveryName | null,
     messages: fault?.messages ?? null,
+    losesMessage: row.of === 'message' && (fault?.messages === 'loses' || fault?.messages === 'drops'),
     node,
     stopsNode: effect?.type === 'stop',
     erasesState: effect?.type === 'stop' || effect?.type === 'erase',
@@ -89,6 +92,8 @@ export function isMessageFault({ type }: TypedEvent): boolean {
   const event = BY_TYPE.get(type)
   return event?.of === 'message' && event.isFault
 }
+
+export const isMessageLoss = ({ type }: TypedEvent): boolean => BY_TYPE.get(type)?.losesMessage === true
 
 export const isNodeStop = (event: ScheduledEvent): event is ScheduledWith<{ node: { effect: { type: 'stop' } } }> =>
   BY_TYPE.get(event.type)?.stopsNode === true

@@ -6,8 +6,8 @@ export type NodeFlag = 'up' | 'paused' | 'gray' | 'slow'
 /** What a protocol must declare before a fault can have a budget. */
 export type FaultRequirement = 'clock' | 'program' | 'synchronous clock' | 'forgeries' | 'buffered role' | 'log'
 
-/** What a fault does to messages on their way. */
-export type MessageEffect = 'loses' | 'duplicates' | 'forges'
+/** What a fault does to messages on their way. One that `drops` them loses only those whose sender is down. */
+export type MessageEffect = 'loses' | 'drops' | 'duplicates' | 'forges'
 
 export interface BudgetRow {
   /** The key in `faults` or `bounds`. */

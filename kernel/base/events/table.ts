@@ -35,6 +35,20 @@ export const EVENTS = {
     recovery: null,
     messages: 'loses',
   },
+  drop: {
+    kind: 23,
+    of: 'message',
+    category: 'fault',
+    budget: {
+      name: 'unsent',
+      position: 18,
+      nouns: ['unsent message', 'unsent messages'],
+      whyNeverEnabled: 'no node crashes while one of its messages is in flight',
+    },
+    requires: null,
+    recovery: null,
+    messages: 'drops',
+  },
   duplicate: {
     kind: 6,
     of: 'message',

@@ -15,6 +15,7 @@ const KINDS = {
   heal: 'recoveries',
   partition: 'partitions',
   crash: 'crashes',
+  drop: 'unsent messages',
   lose: 'lost messages',
   duplicate: 'duplicates',
   pause: 'pauses',

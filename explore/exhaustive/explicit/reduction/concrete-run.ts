@@ -8,7 +8,7 @@ import type { ReducedSpace } from './reduced-space.js'
 
 /**
  * Returns a run whose states have the representatives on the path to `index`. It is as long as the path, plus the
- * deliveries of dead messages that block a FIFO link.
+ * steps that remove dead messages which block a FIFO link.
  */
 export const concreteRunTo = (space: ReducedSpace, set: States, index: number): Run =>
   concreteRunAlong(space, pathTo(set, index))
@@ -25,7 +25,7 @@ export function concreteRunAlong(space: ReducedSpace, path: readonly State[]): R
       hasSamePrefix(found, wanted, network) && wanted.slice(network).every((each) => found.includes(each, network))
     let choice = choiceTo(space, run, isWanted)
     while (choice === undefined) {
-      const unblocking = deadDelivery(space, run.last)
+      const unblocking = unblockingStep(space, run.last)
       if (unblocking === undefined) break
       run.take(unblocking)
       choice = choiceTo(space, run, isWanted)
@@ -61,11 +61,12 @@ export function representative(space: ReducedSpace, state: State): number[] {
   return space.representative([...words])
 }
 
-export function deadDelivery({ system, dropsDead }: ReducedSpace, state: State): ChosenEvent | undefined {
+/** Delivers a dead message at the head of a link. Failing that, drops one at its end, where it keeps others from being dropped. */
+export function unblockingStep({ system, dropsDead }: ReducedSpace, state: State): ChosenEvent | undefined {
   // Only FIFO links can be blocked. A repeated message stays in flight, so delivering it would never make progress.
   if (!dropsDead || !system.cluster.fifo || system.cluster.repeats) return undefined
-  const isDue = (envelope: number) =>
-    system.obsolete.isDeadIn(state, envelope) && isEnabled(system, state, eventOf(EVENT.deliver, envelope))
-  const dead = system.inFlight(state).find(isDue)
-  return dead === undefined ? undefined : { event: eventOf(EVENT.deliver, dead), alternative: 0 }
+  const dead = system.inFlight(state).filter((envelope) => system.obsolete.isDeadIn(state, envelope))
+  const eventsOf = (kind: number): number[] => dead.map((envelope) => eventOf(kind, envelope))
+  const event = [...eventsOf(EVENT.deliver), ...eventsOf(EVENT.drop)].find((each) => isEnabled(system, state, each))
+  return event === undefined ? undefined : { event, alternative: 0 }
 }

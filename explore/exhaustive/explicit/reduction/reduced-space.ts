@@ -17,6 +17,12 @@ export interface Reductions {
   readonly symmetry?: boolean
 }
 
+/**
+ * On a FIFO link, a crash loses a message only together with all later ones. If those are counted, an obsolete message can
+ * protect the one before it, and a search without it would find runs that exceed the budget.
+ */
+const doDeadMessagesCount = ({ cluster, budget }: System): boolean => cluster.fifo && budget.unsent.slot >= 0
+
 export class ReducedSpace {
   readonly symmetry: NodeSymmetry | undefined
   readonly dropsDead: boolean
@@ -27,7 +33,7 @@ export class ReducedSpace {
     { obsolete = false, symmetry = false }: Reductions,
     restriction?: EventRestriction,
   ) {
-    this.dropsDead = obsolete && system.obsolete.isDeclared
+    this.dropsDead = obsolete && system.obsolete.isDeclared && !doDeadMessagesCount(system)
     this.symmetry = symmetry ? nodeSymmetryOf(system, restriction) : undefined
     const renamings = this.symmetry?.renamings ?? []
     this.#canonical = renamings.length > 1 ? new Canonicaliser(system, renamings) : undefined
