@@ -306,17 +306,17 @@ export function stateSpaceLines(
 }
 
 /** Reports the states that were restored from a checkpoint. */
-export const resumedLine = ({ resumed }: Pick<SearchReport, 'resumed'>): LabelledLine[] =>
-  resumed === undefined
-    ? []
-    : [
-        [
-          'resumed',
-          resumed.restarted !== undefined
-            ? `from the start, to rebuild the tables: ${resumed.restarted}`
-            : `after ${count(resumed.states, 'state')} and ${count(resumed.levels, 'level')}${resumed.rejudged ? '; the properties have changed, so the stored states were checked again' : ''}`,
-        ],
-      ]
+export function resumedLine({ resumed }: Pick<SearchReport, 'resumed'>): LabelledLine[] {
+  if (resumed === undefined) return []
+  const parts = [
+    resumed.restarted !== undefined
+      ? `from the start, to rebuild the tables: ${resumed.restarted}`
+      : `after ${count(resumed.states, 'state')} and ${count(resumed.levels, 'level')}`,
+    resumed.rejudged && 'the properties have changed, so the stored states were checked again',
+    resumed.withoutUnsent && 'without the fault unsent, which is newer than the checkpoint: search again without --resume',
+  ]
+  return [['resumed', parts.filter(Boolean).join('; ')]]
+}
 
 /** Reports the reductions that were applied, or verified with `--check-reductions`. */
 function reductionLine({ order, reductions: { obsolete, symmetry, checked } }: SearchReport): LabelledLine[] {

@@ -70,6 +70,7 @@ export const adlsGeo = protocol({
   fields,
   conflict: ({ clients }) => findUnknownNode(clients, ['region1', 'region2']),
   workload: ({ clients }) => clients,
-  faults: ({ faults }) => faults,
+  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  faults: ({ faults }) => ({ unsent: 0, ...faults }),
   simpler: { operations: 'optional', listedOnly: true },
 })

@@ -130,6 +130,7 @@ export const cockroachDb = protocol({
   workload: ({ clients }) => clients,
   network: { order: 'fifo' },
   clock: ({ clockOffset }) => ({ horizon: 0, jumps: [1], skew: clockOffset }),
-  faults: ({ faults }) => faults,
+  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  faults: ({ faults }) => ({ unsent: 0, ...faults }),
   simpler: { operations: 'optional', listedOnly: true },
 })

@@ -122,7 +122,8 @@ export const dailyRevenue = protocol({
     ...customers,
     ...(asks > 0 ? [Array.from({ length: asks }, () => ({ f: 'receive' as const }))] : []),
   ],
-  faults: ({ faults }) => faults,
+  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  faults: ({ faults }) => ({ unsent: 0, ...faults }),
   bounds: ({ timeouts }) => ({ timeout: timeouts }),
   network: { order: 'fifo' },
   simpler: { configs: withOneLess, listedOnly: true },

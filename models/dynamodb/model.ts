@@ -73,6 +73,7 @@ export const dynamoDb = protocol({
   workload: ({ clients }) => clients,
   network: { order: 'fifo' },
   clock: (config) => ({ horizon: electionsIn(config) }),
-  faults: ({ faults }) => faults,
+  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  faults: ({ faults }) => ({ unsent: 0, ...faults }),
   simpler: { operations: 'optional', listedOnly: true },
 })

@@ -159,7 +159,8 @@ export const elasticsearch = protocol({
   conflict,
   workload: ({ clients }) => clients,
   network: { order: 'fifo' },
-  faults: ({ faults }) => faults,
+  // The budget of `loss` already covers the messages that a crash loses, so `unsent` would only add states.
+  faults: ({ faults }) => ({ unsent: 0, ...faults }),
   bounds: ({ timeouts }) => ({ timeout: timeouts }),
   simpler: { operations: 'optional', listedOnly: true },
 })

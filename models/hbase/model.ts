@@ -127,6 +127,7 @@ export const hbase = protocol({
   conflict: ({ clients }) => findUnknownNode(clients, [FIRST, SECOND]),
   workload: ({ clients }) => clients,
   network: { order: 'fifo' },
-  faults: ({ faults }) => faults,
+  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  faults: ({ faults }) => ({ unsent: 0, ...faults }),
   simpler: { operations: 'optional', listedOnly: true },
 })

@@ -128,7 +128,8 @@ export const kafkaReplication = protocol({
   conflict,
   network: { order: 'fifo' },
   workload: (config) => (config.access === 'direct' ? config.clients : viaLibraries(config)),
-  faults: ({ faults }) => faults,
+  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  faults: ({ faults }) => ({ unsent: 0, ...faults }),
   bounds: ({ timeouts, giveUp }) => ({ timeout: timeouts, giveUp }),
   observers: { acknowledged, consumed: consumption },
   simpler: { configs: withFewerBrokers, operations: 'independent', listedOnly: true },

@@ -32,7 +32,8 @@ export const kafkaRetention = protocol({
   configs,
   fields,
   workload: () => [],
-  faults: ({ faults }) => faults,
+  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  faults: ({ faults }) => ({ unsent: 0, ...faults }),
   network: { order: 'fifo' },
   simpler: { configs: withOneLess({ records: 1 }), listedOnly: true },
 })

@@ -143,6 +143,7 @@ export const microBatches = protocol({
   fields,
   workload: () => [],
   network: { order: 'fifo' },
-  faults: ({ crashes }) => ({ crash: crashes, restart: crashes }),
+  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  faults: ({ crashes }) => ({ crash: crashes, restart: crashes, unsent: 0 }),
   simpler: { configs: withOneLess({ records: 1 }), listedOnly: true },
 })

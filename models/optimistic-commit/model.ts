@@ -215,7 +215,8 @@ export const optimisticCommit = protocol({
   configs,
   fields,
   workload: ({ jobs, clients }) => transactionsAt('job', jobs, clients),
-  faults: ({ faults }) => faults,
+  // The budget of `loss` already covers the messages that a crash loses, so `unsent` would only add states.
+  faults: ({ faults }) => ({ unsent: 0, ...faults }),
   bounds: ({ retries }) => ({ timeout: retries }),
   simpler: { configs: withOneLess({ jobs: 1 }), listedOnly: true },
   observers: {

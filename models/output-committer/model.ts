@@ -237,7 +237,8 @@ export const outputCommitter = protocol({
   configs,
   fields,
   workload: () => [],
-  faults: ({ faults }) => faults,
+  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  faults: ({ faults }) => ({ unsent: 0, ...faults }),
   bounds: ({ speculations }) => ({ timeout: speculations }),
   network: { order: 'fifo' },
   simpler: { configs: withOneLess({ tasks: 1 }), listedOnly: true },

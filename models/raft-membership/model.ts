@@ -89,7 +89,8 @@ export const raftMembership = protocol({
   fields,
   conflict,
   workload: ({ clients }) => clients,
-  faults: ({ faults }) => faults,
+  // The budget of `loss` already covers the messages that a crash loses, so `unsent` would only add states.
+  faults: ({ faults }) => ({ unsent: 0, ...faults }),
   bounds: ({ timeouts }) => ({ timeout: timeouts }),
   observers: { elected: electedSince, ledger: ledgerSince, misdeeds: illegalTransitions },
   simpler: { operations: 'optional', listedOnly: true },

@@ -135,7 +135,8 @@ export const raftSnapshots = protocol({
   fields,
   conflict: ({ servers, clients }) => findUnknownNode(clients, idsOf('server', servers)),
   workload: ({ clients }) => clients,
-  faults: ({ faults }) => faults,
+  // The budget of `loss` already covers the messages that a crash loses, so `unsent` would only add states.
+  faults: ({ faults }) => ({ unsent: 0, ...faults }),
   observers: { elected: electedSince, committed },
   simpler: { operations: 'optional', listedOnly: true },
 })

@@ -195,7 +195,8 @@ export const semiSynchronous = protocol({
   fields,
   conflict,
   workload: ({ clients }) => clients,
-  faults: ({ faults }) => faults,
+  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  faults: ({ faults }) => ({ unsent: 0, ...faults }),
   bounds: ({ giveUp }) => ({ giveUp }),
   network: { order: 'fifo' },
   simpler: { configs: withOneClientLess, listedOnly: true },

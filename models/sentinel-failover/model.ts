@@ -50,7 +50,8 @@ export const sentinelFailover = protocol({
       asksSentinels(requests) ? requests.map((request) => ({ ...request, at: nameOf(requests) })) : requests,
     )
   },
-  faults: ({ faults }) => faults,
+  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  faults: ({ faults }) => ({ unsent: 0, ...faults }),
   bounds: ({ timeouts, giveUp }) => ({ timeout: timeouts, giveUp }),
   network: { order: 'fifo' },
   simpler: { configs: simplerConfigs, listedOnly: true },

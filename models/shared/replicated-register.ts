@@ -58,7 +58,8 @@ export const registerScenario = {
   cluster: ({ servers }: RegisterConfig) => ({ server: servers }),
   conflict: ({ servers, clients }: RegisterConfig) => findUnknownNode(clients, idsOf('server', servers)),
   workload: ({ clients }: RegisterConfig) => clients,
-  faults: ({ faults }: RegisterConfig) => faults,
+  // A model that tolerates lost messages checks them with `loss`. The others are written for links that lose nothing.
+  faults: ({ faults }: RegisterConfig): Faults => ({ unsent: 0, ...faults }),
   bounds: ({ timeouts }: RegisterConfig) => ({ timeout: timeouts }),
   simpler: { operations: 'optional', listedOnly: true },
 } as const

@@ -154,6 +154,7 @@ export const shuffleRecovery = protocol({
   fields,
   workload: () => [],
   network: { order: 'fifo' },
-  faults: { crash: 1, restart: 1 },
+  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  faults: { crash: 1, restart: 1, unsent: 0 },
   simpler: { configs: withOneLess({ mappers: 1 }), listedOnly: true },
 })

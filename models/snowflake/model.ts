@@ -29,6 +29,7 @@ export const snowflake = protocol({
   fields,
   conflict: ({ clients }) => findUnknownNode(clients, SESSIONS),
   workload: ({ clients }) => clients,
-  faults: ({ faults }) => faults,
+  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  faults: ({ faults }) => ({ unsent: 0, ...faults }),
   simpler: { operations: 'optional', listedOnly: true },
 })

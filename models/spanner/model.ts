@@ -207,6 +207,7 @@ export const spanner = protocol({
   conflict,
   workload: ({ clients }) => clients,
   clock: ({ horizon, clockError }) => ({ horizon, skew: clockError }),
-  faults: ({ faults }) => faults,
+  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  faults: ({ faults }) => ({ unsent: 0, ...faults }),
   simpler: { operations: 'optional', listedOnly: true },
 })

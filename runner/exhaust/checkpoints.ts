@@ -69,6 +69,8 @@ interface Header {
   readonly corrections?: number
   /** Present if added timers did not count against the bound on timeouts. */
   readonly freeTimers?: 1
+  /** The budget of `unsent`, as text. Absent if the search began in a release without that fault. */
+  readonly unsent?: string
   readonly search: string
   readonly progress: Checkpoint['progress']
   readonly growth: Checkpoint['growth']
@@ -83,6 +85,11 @@ interface SearchedModel {
   readonly cluster?: () => Cluster
 }
 
+export interface CheckpointStore extends Checkpoints {
+  /** Set if the restored states were searched without the fault `unsent`, which the model now has. The search must leave it out. */
+  readonly lacksUnsent?: true
+}
+
 /** `search` identifies the search. Throws `UsageError` if the folder's contents do not match the request. */
 export function openCheckpointStore(
   { folder, isResumed, ...model }: CheckpointRequest & SearchedModel,
@@ -91,7 +98,7 @@ export function openCheckpointStore(
   disk?: Disk,
   /** Write every checkpoint that is offered, without pauses. */
   isEager = false,
-): Checkpoints {
+): CheckpointStore {
   const file = join(folder, CHECKPOINT_FILE)
   const name = JSON.stringify(search)
   if (!isResumed && existsSync(file))
@@ -99,12 +106,17 @@ export function openCheckpointStore(
       `expected a folder without a checkpoint, got ${folder}, which has one (resume it with --resume, or remove ${file})`,
     )
   const saved = isResumed ? read(file, name, disk, model) : {}
-  const freeTimers = model.cluster?.().budgets.freeTimers
+  const budgets = model.cluster?.().budgets
+  const identity = {
+    search: name,
+    ...(budgets?.freeTimers && { freeTimers: budgets.freeTimers }),
+    ...(budgets && !saved.lacksUnsent && { unsent: String(budgets.unsent) }),
+  }
   let nextWriteAt = isEager ? 0 : performance.now() + INTERVAL_MIN_MS
   const offer: Checkpoints['offer'] = (take) => {
     const begin = performance.now()
     if (begin < nextWriteAt) return
-    write(file, { search: name, ...(freeTimers && { freeTimers }) }, take(), disk)
+    write(file, identity, take(), disk)
     const end = performance.now()
     if (!isEager) nextWriteAt = end + Math.max(INTERVAL_MIN_MS, INTERVAL_FACTOR * (end - begin))
   }
@@ -186,7 +198,7 @@ function* readChunks(disk: Disk | undefined, length: number): Generator<Uint8Arr
 
 function write(
   file: string,
-  identity: Pick<Header, 'search' | 'freeTimers'>,
+  identity: Pick<Header, 'search' | 'freeTimers' | 'unsent'>,
   { progress, growth, image }: Checkpoint,
   disk: Disk | undefined,
 ): void {
@@ -227,7 +239,7 @@ function read(
   search: string,
   disk: Disk | undefined,
   { formerDigest, cluster }: SearchedModel,
-): Omit<Checkpoints, 'offer'> {
+): Omit<CheckpointStore, 'offer'> {
   if (!existsSync(file)) throw new UsageError(`expected a checkpoint to resume, got none: there is no ${file}`)
   const damaged = (what: string) =>
     new UsageError(`expected an intact checkpoint, got ${file}: ${what}; it was left as it is`)
@@ -273,6 +285,8 @@ function read(
           `its search ${value.freeTimers ? 'did not count' : 'counted'} the added timers against the bound on timeouts`,
         ),
       }
+    if (budgets !== undefined && value.unsent !== undefined && value.unsent !== String(budgets.unsent))
+      return { restartReason: setAside('its search had another budget of unsent messages') }
     if (difference === 'model')
       return { restartReason: setAsideForModel('its properties or configuration fields differ') }
     if (difference === 'reductions')
@@ -311,7 +325,8 @@ function read(
         ? setAside('the stored tables do not fit the new list of properties')
         : undefined
     }
-    return { last, setAside: setAsideAfter }
+    const lacksUnsent = value.unsent === undefined && budgets !== undefined && budgets.unsent > 0
+    return { last, setAside: setAsideAfter, ...(lacksUnsent && { lacksUnsent }) }
   } finally {
     closeSync(descriptor)
   }

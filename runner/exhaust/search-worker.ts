@@ -77,6 +77,7 @@ async function searchOnce(
   const formerDigest = () => protocol.definition.runtime?.formerDigest?.()
   const cluster = () => buildCluster(protocol, options)
   const checkpoints = checkpoint && openCheckpointStore({ ...checkpoint, formerDigest, cluster }, search, disk)
+  const system = checkpoints?.lacksUnsent ? { ...options, faults: { ...options.faults, unsent: 0 } } : options
   const { order } = request
   const exhaustion =
     order === 'symbolic'
@@ -87,7 +88,7 @@ async function searchOnce(
             ...{ states: PROOF_STATES, hasBudget: false, findsDeadlines: true },
           })
         : searchOf(protocol, properties, {
-            ...{ system: options, searchWorkers: createSearchWorkers(workers), checkpoints, disk },
+            ...{ system, searchWorkers: createSearchWorkers(workers), checkpoints, disk },
             ...{ ...request, order, findsDeadlines: true },
           })
   let lastProgressAt = -Infinity
@@ -119,6 +120,8 @@ async function searchOnce(
     if (failedAssertionOf(error) !== undefined) onProgress(exhaustion.report())
     throw error
   }
+  if (checkpoints?.lacksUnsent && report.resumed !== undefined)
+    report = { ...report, resumed: { ...report.resumed, withoutUnsent: true } }
   if (checkpoint !== undefined && report.end !== 'stop') removeCheckpoint(checkpoint)
   onProgress(report)
   const counterexamples = new Map(

@@ -62,6 +62,7 @@ export interface ExhaustOutput {
     readonly levels: number
     readonly restarted?: string
     readonly rejudged?: true
+    readonly withoutUnsent?: true
   }
   readonly statesPerDepth?: readonly number[]
   readonly sometimesNever?: readonly string[]
@@ -213,7 +214,7 @@ export const schemas = {
     'actionsNever?': names,
     'budgetsSpent?': tableOf(object({ limit: count, states: count })),
     'storage?': object({ bitsPerWord: { enum: [16, 32] }, bytes: count }),
-    'resumed?': object({ states: count, levels: count, 'restarted?': text, 'rejudged?': { const: true } }),
+    'resumed?': object({ states: count, levels: count, 'restarted?': text, 'rejudged?': { const: true }, 'withoutUnsent?': { const: true } }),
     'fastestGrowth?': object({ part: text, from: count, to: count }),
     'exhaustive?': object({ config: text, 'fields?': { type: 'object' } }),
     'search?': { enum: ['breadth-first', 'depth-first', 'symbolic'] },

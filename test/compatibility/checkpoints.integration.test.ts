@@ -27,6 +27,15 @@ test.each([
   expect(existsSync(join(cwd, 'previous.checkpoint'))).toBe(true)
 })
 
+test('resumes a checkpoint that is older than the fault unsent without it, and says so', async () => {
+  const cwd = unpack(folder(), checkpointFiles('example'))
+  const command = resumeCommand('job-queue.ts --config crashes --all').replace(' --json', '')
+  const text = (await quickly(command, { cwd })).stdout.replace(/\s+/g, ' ')
+  expect(text).toContain('without the fault unsent, which is newer than the checkpoint')
+  expect(text).toContain('sends are durable (unsent: 0)')
+  expect(text).toContain('146,323')
+})
+
 test('resumes a checkpoint with another list of properties', async () => {
   const [name, search, distinct] = TWO_PHASE
   const result = JSON.parse((await resume(name, search, renamed)).stdout)

@@ -1,6 +1,6 @@
 /** Describes a trace's origin, fault budgets and initial state. */
 
-import { BUDGETS, eventDefinitionOf, eventOfBudget } from '../../kernel/base/events/index.js'
+import { BUDGETS, comesWithCrash, eventDefinitionOf, eventOfBudget } from '../../kernel/base/events/index.js'
 import { errorsFieldOf } from '../../kernel/base/index.js'
 import { canonicalText, type Json } from '../../kernel/index.js'
 import { freeTimerFiredBy } from '../free-timers.js'
@@ -207,7 +207,9 @@ export function budgetPhrases({ budgets, steps, machine, ...trace }: Trace): Phr
     if (timer) fired.add(escapeInvisible(timer))
     else for (const name of eventDefinitionOf(event)?.spends ?? []) used.set(name, (used.get(name) ?? 0) + 1)
   }
-  const allowed = Object.entries(budgets).filter(([name, budget]) => budget !== 0 || used.has(name))
+  const allowed = Object.entries(budgets).filter(
+    ([name, budget]) => used.has(name) || (budget !== 0 && !comesWithCrash(name, budget ?? Infinity)),
+  )
   const items = allowed.map(([name, budget]) => {
     const spent = used.get(name) ?? 0
     const limit = budget === null ? '(no limit)' : `of ${budget}`

@@ -84,6 +84,8 @@ export interface ResumeInfo {
   readonly restarted?: string
   /** Set if the properties had changed, so that the restored states were checked again. */
   readonly rejudged?: true
+  /** Set if the checkpoint is older than the fault `unsent`, so that the search went on without it. */
+  readonly withoutUnsent?: true
 }
 
 interface SearchProgress {

@@ -3,7 +3,7 @@
  * finds the reverse mistake: a role that declares a buffered disk or Byzantine messages, while the fault that would
  * test them has no budget.
  */
-import { BUDGETS, type BudgetName, eventOfBudget, isBound, prerequisitesOf } from '../../../kernel/base/events/index.js'
+import { BUDGETS, type BudgetName, comesWithCrash, eventOfBudget, isBound, prerequisitesOf } from '../../../kernel/base/events/index.js'
 import { catchModelError, isShipped } from '../../../kernel/index.js'
 import { buildCluster, type Cluster, perConfig } from '../../../kernel/system/index.js'
 import { type FaultObstacle, findObstacle } from './fault-obstacles.js'
@@ -26,9 +26,11 @@ export function unexercisedFaults(
   overrides: Overrides,
   observations: ObservedActivity | undefined,
 ): Unexercised[] {
-  // Timeouts are unlimited by default, so an unlimited bound does not mean that the author expects any.
   const { budgets } = cluster
-  const budgeted = BUDGETS.filter((name) => budgets[name] > 0 && !(name === 'timeout' && budgets[name] === Infinity))
+  // Timeouts and unsent messages are unlimited by default, so that does not mean that the author expects any.
+  const isDefault = (name: BudgetName): boolean =>
+    name === 'timeout' ? budgets[name] === Infinity : comesWithCrash(name, budgets[name])
+  const budgeted = BUDGETS.filter((name) => budgets[name] > 0 && !isDefault(name))
   const missing = budgeted.flatMap((name): MissingFault[] => {
     const obstacle = findObstacle(cluster, name)
     if (obstacle === undefined) return observations === undefined ? [] : unobservedFault(name, observations)

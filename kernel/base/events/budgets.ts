@@ -39,6 +39,9 @@ export const faultsEndedBy = (name: BudgetName): BudgetName[] => budgetsLimiting
 /** Whether the budget limits what a crash does to its node's messages, and so adds no failure of its own to a scenario. */
 export const isPartOfCrash = (name: string): boolean => BY_BUDGET.get(name)?.messages === 'drops'
 
+/** Whether a limit only says what a crash means by default, so that reports neither list it nor miss its events. */
+export const comesWithCrash = (name: string, limit: number): boolean => isPartOfCrash(name) && limit === Infinity
+
 /** Returns the faults of which one needs a budget before this budget can be spent. Most budgets have none. */
 export function prerequisitesOf(name: BudgetName): readonly BudgetName[] {
   const { isRecovery, node, spends } = eventOfBudget(name)

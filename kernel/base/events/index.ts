@@ -3,6 +3,7 @@ export {
   awaitedBudgets,
   BUDGETS,
   canStopNodes,
+  comesWithCrash,
   eventOfBudget,
   faultsEndedBy,
   hasFaultThat,

@@ -3,7 +3,7 @@
  * or as part of a sentence (`limitsText`). A parameter `errors` is the budget of `error-budget.ts`.
  */
 
-import { BUDGETS, type BudgetName, eventOfBudget } from '../../../kernel/base/events/index.js'
+import { BUDGETS, type BudgetName, comesWithCrash, eventOfBudget } from '../../../kernel/base/events/index.js'
 import { listText } from '../../../kernel/base/index.js'
 import type { Budgets } from '../../../kernel/index.js'
 import { budgetsJson } from '../../../kernel/system/index.js'
@@ -34,7 +34,7 @@ export const countOfBudget = (name: BudgetName, times: number): string =>
 
 /** Example: `at most 1 crash and 5 timeouts, and any number of lost messages`. Empty if nothing is allowed. */
 export function limitsText(budgets: Budgets, errors = 0): string {
-  const names = BUDGETS.filter((name) => budgets[name] > 0 && isMentioned(name))
+  const names = BUDGETS.filter((name) => budgets[name] > 0 && isMentioned(name) && !comesWithCrash(name, budgets[name]))
   const finite = names.filter((name) => budgets[name] < Infinity).map((name) => countOfBudget(name, budgets[name]))
   const unlimited = names.filter((name) => budgets[name] === Infinity).map((name) => faultKindsText([name]))
   if (errors === Infinity) unlimited.push('errors')

@@ -8,6 +8,7 @@ import type { ProvedScope, ScopeSearch } from '../../../explore/analyses/bounded
 import {
   BUDGETS,
   type BudgetName,
+  comesWithCrash,
   eventOfBudget,
   isBound,
   recoveriesNeeded,
@@ -63,7 +64,9 @@ export function scopeCommand(scope: ScopeSearch | ProvedScope, outcome: TargetOu
   // In such a scope, the timers that a variant adds count against the bound on timeouts, instead of firing freely.
   const sharesBound = budgets.freeTimers !== outcome.budgets!.freeTimers
   const differs = (name: BudgetName): boolean =>
-    budgets[name] !== outcome.budgets![name] || name in overrides || (name === 'timeout' && sharesBound)
+    (budgets[name] !== outcome.budgets![name] && !comesWithCrash(name, outcome.budgets![name])) ||
+    name in overrides ||
+    (name === 'timeout' && sharesBound)
   const named = Object.fromEntries(BUDGETS.map((name) => [name, Number(differs(name))])) as Budgets
   const flags = Object.entries(scopeLimits(budgets, named)).flatMap(([flag, limits]) =>
     Object.keys(limits).length === 0 ? [] : [`--${flag}`, JSON.stringify(limits)],
@@ -92,6 +95,7 @@ function selectionFor(scope: ScopeSearch | ProvedScope, { suite, config }: Targe
 function scopeText(budgets: Budgets, declared: Budgets, hasErrors: boolean): string {
   const isImplied = (name: BudgetName): boolean => {
     const event = eventOfBudget(name)
+    if (comesWithCrash(name, budgets[name])) return true
     return event.isImplied || (event.isRecovery && budgets[name] >= recoveriesNeeded(budgets, name))
   }
   const events = BUDGETS.filter((name) => budgets[name] > 0 && !isImplied(name))

@@ -1,6 +1,6 @@
 /** Turns the cells of the system matrix into checks, under the faults of their columns. */
 import { BUDGETS, System } from '../../../kernel/index.js'
-import { isBound } from '../../../kernel/system/index.js'
+import { isBound, isPartOfCrash } from '../../../kernel/base/events/index.js'
 import type { ModelCheck } from '../../../properties/claims/index.js'
 import {
   COLUMN_FAULTS,
@@ -10,6 +10,9 @@ import {
   type SafetyQuestion,
 } from '../../../properties/claims/matrix/index.js'
 import { namedTarget } from '../../loading/targets.js'
+
+/** The budgets that a column sets. What a crash does to messages is left to the model. */
+const COLUMN_BUDGETS = BUDGETS.filter((name) => !isBound(name) && !isPartOfCrash(name))
 
 export interface CellPlan {
   readonly cell: SafetyCell
@@ -43,7 +46,7 @@ export async function planCell(
       ...(cell.lacksCrashes && { crash: 0, restart: 0 }),
       ...(cell.hasClockError && { clock: 1 }),
     }
-    const faults = BUDGETS.filter((name) => !isBound(name) && (wanted[name] || budgets[name])).map((name) => [
+    const faults = COLUMN_BUDGETS.filter((name) => wanted[name] || budgets[name]).map((name) => [
       name,
       wanted[name] ?? 0,
     ])
