@@ -149,7 +149,7 @@ const raft = protocol({
     faults: { elections: 2, writers: ['server1', 'server1'], faults: { crash: 1, restart: 1, duplication: 1 } },
   },
   workload: ({ writers }) => writers.map((at, i) => [{ f: 'write', value: i + 1, at }]),
-  faults: ({ faults }) => faults,
+  faults: ({ faults }) => ({ unsent: 0, ...faults }), // for safety, a lost message is one that never arrives
   bounds: ({ elections }) => ({ timeout: elections }),
 })
 

@@ -313,7 +313,8 @@ export function resumedLine({ resumed }: Pick<SearchReport, 'resumed'>): Labelle
       ? `from the start, to rebuild the tables: ${resumed.restarted}`
       : `after ${count(resumed.states, 'state')} and ${count(resumed.levels, 'level')}`,
     resumed.rejudged && 'the properties have changed, so the stored states were checked again',
-    resumed.withoutUnsent && 'without the fault unsent, which is newer than the checkpoint: search again without --resume',
+    resumed.withoutUnsent &&
+      'without the fault unsent, which is newer than the checkpoint: search again without --resume',
   ]
   return [['resumed', parts.filter(Boolean).join('; ')]]
 }

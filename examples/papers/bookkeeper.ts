@@ -218,7 +218,7 @@ const bookkeeper = protocol({
   cluster: ({ bookies, readers }) => ({ writer: 1, reader: readers, bookie: bookies, metadata: 1 }),
   configs: { general: { bookies: 4, writeQuorum: 3, ackQuorum: 2, readers: 2, entries: 2 } },
   workload: ({ entries }) => [Array.from({ length: entries }, () => ({ f: 'append' }))],
-  faults: { crash: 1, restart: 1, loss: 2 },
+  faults: { crash: 1, restart: 1, loss: 2, unsent: 0 }, // `loss` covers the messages that a crash loses
   bounds: { timeout: 4 },
 })
 

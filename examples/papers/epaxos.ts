@@ -289,7 +289,7 @@ const epaxos = protocol({
   cluster: ({ replicas }) => ({ replica: replicas }),
   configs: { general: { replicas: 3, commands: ['a', 'b'], timeouts: 6 } },
   workload: ({ commands }) => commands.map((value) => [{ f: 'propose', value }]),
-  faults: { crash: 1, restart: 1, loss: 2 },
+  faults: { crash: 1, restart: 1, loss: 2, unsent: 0 }, // `loss` covers the messages that a crash loses
   bounds: ({ timeouts }) => ({ timeout: timeouts }),
 })
 

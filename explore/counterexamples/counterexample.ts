@@ -13,7 +13,7 @@ import {
   type UnshrunkScenario,
   unshrunkScenarioOf,
 } from '../../traces/index.js'
-import { type ShrinkBudget, withEarlierOptions } from '../../traces/shrink/index.js'
+import { neededStepsOf, type ShrinkBudget, withEarlierOptions } from '../../traces/shrink/index.js'
 import type { SearchWorkers } from '../engine/engine.js'
 import { confirmViolation } from '../following/confirm.js'
 import { Judge } from '../judging/judge.js'
@@ -118,7 +118,7 @@ export function shrunkTrace(found: Run, property: AnyProperty, judge: Judge, opt
       unshrunk: unshrunk ?? unshrunkScenarioOf(system),
       ...(proof === undefined ? {} : { searched: { states: proof.states, among: proof.among } }),
       // 1-minimal means that the removal of each step was tried.
-      ...(isMinimal ? { needs: run.choices.map((_, i) => i + 1) } : {}),
+      ...(isMinimal ? { needs: neededStepsOf(run, failsAt) } : {}),
     })
   const minimise = (allowed: ScenarioChanges): MinimisedRun =>
     minimiseCounterexample(found, { system, failsAt }, allowed, property, {

@@ -129,7 +129,7 @@ test('only some runs have faults, and every kind with a budget occurs', () => {
     faults.length > 0 ? withFaults++ : withoutFaults++
     for (const { type } of faults) kinds.add(type)
   }
-  expect([...kinds].sort()).toEqual(['crash', 'duplicate', 'heal', 'lose', 'partition', 'restart'])
+  expect([...kinds].sort()).toEqual(['crash', 'drop', 'duplicate', 'heal', 'lose', 'partition', 'restart'])
   expect(Math.min(withFaults, withoutFaults)).toBeGreaterThan(30)
 })
 

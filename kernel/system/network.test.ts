@@ -219,7 +219,9 @@ test.each(Object.entries(faultEvents))(
 )
 
 test('a restart budget of 1 brings one of two crashed nodes back', () => {
-  const steered = new Steered(toy(busy, { nodes: 2, faults: { crash: 2, restart: 1 } }), { faults: { timeout: 0 } })
+  const steered = new Steered(toy(busy, { nodes: 2, faults: { crash: 2, restart: 1, unsent: 0 } }), {
+    faults: { timeout: 0 },
+  })
   steered.take({ type: 'crash', node: 'node1' }, { type: 'crash', node: 'node2' })
   expect(steered.enabled()).toEqual([
     { type: 'restart', node: 'node1' },

@@ -50,7 +50,7 @@ export const paymentsOn = (network: Network = {}) =>
     workload: () => [],
     network,
     clock: { horizon: 1 },
-    faults: { crash: 1, restart: 1, partition: 1 },
+    faults: { crash: 1, restart: 1, partition: 1, unsent: 0 },
     bounds: ({ timeouts }) => ({ timeout: timeouts }),
   })
 

@@ -3,7 +3,7 @@
 import { KernelBug, type Run } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { shrinkRun, type Trace } from '../../../traces/index.js'
-import { mayLeap } from '../../../traces/shrink/index.js'
+import { mayLeap, neededStepsOf } from '../../../traces/shrink/index.js'
 import type { Judge } from '../../judging/judge.js'
 import { checkedTrace } from '../../judging/recorded.js'
 import type { ShortestOptions } from '../../judging/results.js'
@@ -43,8 +43,8 @@ export function shortestTrace(
     minimality: isShortest ? 'shortest' : isMinimal ? '1-minimal' : 'unshrunk',
     searched: { states, among: 'all' },
     origin: { seed: null, run: null, steps: found.length },
-    // Every step of a shortest run is necessary.
-    ...(isShortest ? { needs: run.choices.map((_, i) => i + 1) } : {}),
+    // No step of a shortest run can be removed.
+    ...(isShortest ? { needs: neededStepsOf(run, failsAt) } : {}),
   })
 }
 

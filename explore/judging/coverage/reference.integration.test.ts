@@ -174,7 +174,7 @@ class Reference {
   }
 
   #spend(schedule: readonly ScheduledEvent[]): void {
-    const names: Record<string, string> = { lose: 'loss', duplicate: 'duplication', forge: 'byzantine' }
+    const names: Record<string, string> = { lose: 'loss', drop: 'unsent', duplicate: 'duplication', forge: 'byzantine' }
     const spent = schedule.flatMap((event) => [
       names[event.type] ?? event.type,
       ...(event.type === 'crash' && event.unsynced ? ['unsynced'] : []),

@@ -3,7 +3,14 @@
  * finds the reverse mistake: a role that declares a buffered disk or Byzantine messages, while the fault that would
  * test them has no budget.
  */
-import { BUDGETS, type BudgetName, comesWithCrash, eventOfBudget, isBound, prerequisitesOf } from '../../../kernel/base/events/index.js'
+import {
+  BUDGETS,
+  type BudgetName,
+  comesWithCrash,
+  eventOfBudget,
+  isBound,
+  prerequisitesOf,
+} from '../../../kernel/base/events/index.js'
 import { catchModelError, isShipped } from '../../../kernel/index.js'
 import { buildCluster, type Cluster, perConfig } from '../../../kernel/system/index.js'
 import { type FaultObstacle, findObstacle } from './fault-obstacles.js'

@@ -150,7 +150,9 @@ test('every search, and enough runs, miss exactly the faults that brute force ne
     const subject = relayWith({ configs: { one: { archives: i % 4 === 0 ? 0 : 1 } }, faults }, BUFFERED)
     const system = new System(subject)
     const reachable = reachableBudgets(system)
-    const expected = BUDGETS.filter((name) => system.cluster.budgets[name] > 0 && !reachable.has(name)).sort()
+    // Nobody has asked for the default budget of `unsent`, so it is never missed.
+    const asked = BUDGETS.filter((name) => system.cluster.budgets[name] > 0 && name !== 'unsent')
+    const expected = asked.filter((name) => !reachable.has(name)).sort()
     const { activity } = new Sampler(subject, []).batch({ seed: 1, start: 0, count: 300, depth: 30, open: [] })
     const sampled = findUnexercised(subject, {}, { activity, isComplete: false, runs: 300 })
     for (const found of [searched(subject), searched(subject, {}, symbolicSearchOf as never), sampled])

@@ -1,6 +1,7 @@
 /** Turns the cells of the system matrix into checks, under the faults of their columns. */
-import { BUDGETS, System } from '../../../kernel/index.js'
+
 import { isBound, isPartOfCrash } from '../../../kernel/base/events/index.js'
+import { BUDGETS, System } from '../../../kernel/index.js'
 import type { ModelCheck } from '../../../properties/claims/index.js'
 import {
   COLUMN_FAULTS,

@@ -59,7 +59,7 @@ const transfers = protocol({
       { f: 'pay', value: 25 },
     ],
   ],
-  faults: { loss: 1, crash: 1, restart: 1 },
+  faults: { loss: 1, crash: 1, restart: 1, unsent: 0 },
   bounds: { timeout: 2 },
 })
 type View = ViewOf<typeof transfers>

@@ -46,7 +46,7 @@ export const wide = suite(
     ...twoPhaseCommit.definition,
     name: 'wide',
     configs: { three: { participants: 3, unwilling: [], crash: 'recovers', faults: { crash: 1, restart: 1 } } },
-    faults: { crash: 1, restart: 1 },
+    faults: { crash: 1, restart: 1, unsent: 0 },
     bounds: { timeout: 0 },
   }),
   propertiesOf(

@@ -37,12 +37,15 @@ async function run(command: string, source: string, ...flags: string[]) {
   return { code, text: `${stdout}${stderr}`.replace(/\s+/g, ' '), cwd }
 }
 
-test.each(['check', 'exhaust'])('%s finds the dual write, and names the outbox and the declaration', async (command) => {
-  const { code, text } = await run(command, design(CRASH))
-  expect(code).toBe(1)
-  expect(text).toContain('FAULT event from service to broker is LOST in the crash')
-  expect(text).toMatch(/The message lost in step 3 had not left service.*outbox.*declare unsent: 0/)
-})
+test.each(['check', 'exhaust'])(
+  '%s finds the dual write, and names the outbox and the declaration',
+  async (command) => {
+    const { code, text } = await run(command, design(CRASH))
+    expect(code).toBe(1)
+    expect(text).toContain('FAULT event from service to broker is LOST in the crash')
+    expect(text).toMatch(/The message lost in step 3 had not left service.*outbox.*declare unsent: 0/)
+  },
+)
 
 test.each(['check', 'exhaust'])('%s proves both repairs that the note names', async (command) => {
   const resent = await run(command, design(CRASH, '[publish()]'))
@@ -65,10 +68,28 @@ test.each([
 
 test('only a budget that was asked for is reported if no message can be dropped', async () => {
   const silent = (faults: string) =>
-    design(faults).replace("true), publish(), ", 'true), ').replace('=== nodes.broker[0].hasEvent', '|| true')
+    design(faults).replace('true), publish(), ', 'true), ').replace('=== nodes.broker[0].hasEvent', '|| true')
   expect((await run('check', silent(CRASH))).text).not.toContain('unsent')
   expect((await run('check', silent('{ crash: 1, unsent: 1 }'))).text).toContain('fault unsent cannot occur')
 })
+
+test.each(['check', 'exhaust'])(
+  '%s does not advise an outbox where the loss only shortens the run',
+  async (command) => {
+    const forgetful = design(CRASH)
+      .replace("durable: ['isStored'],", 'receive: { ack: (state) => next(state) },')
+      .replace('true)) },\n})\nconst orders', "true), send('service', { type: 'ack' })) },\n})\nconst orders")
+      .replace(
+        '({ nodes }) => nodes.service[0].isStored === nodes.broker[0].hasEvent',
+        '({ nodes, history }) => nodes.service[0].isStored || history.length === 0',
+      )
+    const { code, text } = await run(command, forgetful)
+    expect(code).toBe(1)
+    expect(text).toContain('LOST in the crash')
+    expect(text).toContain('The loss only keeps this run short')
+    expect(text).not.toContain('outbox')
+  },
+)
 
 test('a trace without the budget replays without the fault', async () => {
   const { cwd } = await run('exhaust', design(CRASH), '--out', 'traces')
