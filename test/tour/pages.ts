@@ -36,10 +36,9 @@ export function applyHunk(source: string, hunk: string): string {
 export const fencesOf = (page: string): Tokens.Code[] =>
   marked.lexer(readFileSync(new URL(page, ROOT), 'utf8')).filter((token): token is Tokens.Code => token.type === 'code')
 
-function modelOf(page: string): TourModel {
-  const fences = fencesOf(page)
+function modelOf(page: string, fences: readonly Tokens.Code[]): TourModel {
   const languages = fences.map(({ lang }) => lang).join(', ')
-  if (!/^ts playground, text, (diff, )+text$/.test(languages))
+  if (!/^ts( playground)?, text, (diff, )+text$/.test(languages))
     throw new Error(`${page}: expected a model, its counterexample, diffs and a proof, got ${languages}`)
   const texts = fences.map(({ text }) => text)
   const source = `${texts[0]}\n`
@@ -49,10 +48,21 @@ function modelOf(page: string): TourModel {
   return { page, file, source, fixed, counterexample: texts[1]!, proof: texts.at(-1)! }
 }
 
-/** Returns the model of each page, in alphabetical order. */
-export function tourModels(): TourModel[] {
+/** Returns the first model of each page, which opens in the playground, in alphabetical order. */
+export const tourModels = (): TourModel[] => modelsOfPages().map(([first]) => first!)
+
+/** Returns the further models of the pages, which have no figure. */
+export const furtherModels = (): TourModel[] => modelsOfPages().flatMap((models) => models.slice(1))
+
+function modelsOf(page: string): TourModel[] {
+  const fences = fencesOf(page)
+  const starts = [...fences.keys()].filter((i) => i === 0 || fences[i]!.lang === 'ts')
+  return starts.map((start, i) => modelOf(page, fences.slice(start, starts[i + 1])))
+}
+
+function modelsOfPages(): TourModel[][] {
   return readdirSync(new URL(TOUR, ROOT))
     .filter((name) => name.endsWith('.md'))
     .sort()
-    .map((name) => modelOf(`${TOUR}${name}`))
+    .map((name) => modelsOf(`${TOUR}${name}`))
 }

@@ -4,9 +4,9 @@ import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { createProject, read, tool } from '../cli/docs-project.js'
 import { LONG, quickly } from '../cli/run.js'
-import { applyHunk, type TourModel, tourModels } from './pages.js'
+import { applyHunk, furtherModels, type TourModel, tourModels } from './pages.js'
 
-const models = tourModels()
+const models = [...tourModels(), ...furtherModels()]
 
 /** Runs a command on `source` in a new project, expects the exit code and no warning, and returns the output. */
 async function outputOf(command: string, { page, file }: TourModel, source: string, exitCode: number): Promise<string> {
@@ -26,9 +26,9 @@ test('a hunk must match exactly once, as whole lines', () => {
 })
 
 test(
-  'all seven models type-check before and after their fixes',
+  'all eight models type-check before and after their fixes',
   async () => {
-    expect(models).toHaveLength(7)
+    expect(models).toHaveLength(8)
     const cwd = createProject(models[0]!.page)
     mkdirSync(join(cwd, 'fixed'))
     for (const { file, source, fixed } of models) {
