@@ -67,10 +67,10 @@ test('without restarts, messages to a crashed node vanish: those in flight, and 
   expect(steered.enabled()).toEqual([])
 })
 
-test('messages that a node sent before it crashed still arrive', () => {
+test('messages that a node sent before it crashed may arrive or be dropped', () => {
   const steered = new Steered(toy(chatty, { nodes: 2, faults: { crash: 1 } })).take(crash('node1'))
   expect(steered.inFlight()).toEqual(['node1→node2 {"n":1,"type":"ping"}'])
-  expect(steered.enabledTypes()).toEqual(['deliver'])
+  expect(steered.enabledTypes()).toEqual(['deliver', 'drop'])
 })
 
 const answering = {

@@ -247,7 +247,8 @@ test('the cases above are not vacuous: runs end in several ways, and every fault
   expect([ends.rest > 0, ends.stuck > 0, budgets.crash!.spent > 0, budgets.timeout!.spent > 0]).not.toContain(false)
   expect(actualCoverage(commit, { faults: { giveUp: 1 } }).budgets.giveUp!.runs).toBeGreaterThan(0)
   expect(actualCoverage(lease(), { faults: { clock: 2, pause: 1 } }).budgetsNever).toEqual([])
-  expect(actualCoverage(hasty(false), { faults: buffered }).budgetsNever).toEqual([])
+  // This protocol has no message for a crash to lose.
+  expect(actualCoverage(hasty(false), { faults: buffered }).budgetsNever).toEqual(['unsent'])
   expect(actualCoverage(counters(everything), {}).budgetsNever).toEqual([])
   expect(actualCoverage(dispatcher(), { faults: { gray: 1, loss: 1, crash: 1 } }).budgetsNever).toEqual([])
   expect(actualCoverage(stream(40, {}), {}).ends.depth).toBeGreaterThan(0)

@@ -64,6 +64,13 @@ export const awaitedBudgets = (limits: Limits): BudgetName[] =>
 
 export const canStopNodes = (limits: Limits): boolean => totalOf(limits, STOPPING_FAULTS) > 0
 
+/**
+ * A handler writes and sends in one step, so only this fault can separate the two. A protocol with a `runtime` is real code and
+ * keeps its sends, since the crash of a simulated program already falls between its effects.
+ */
+export const defaultUnsentBudget = ({ runtime }: { readonly runtime?: unknown }, limits: Limits): number =>
+  runtime === undefined && canStopNodes(limits) ? Infinity : 0
+
 /** Whether nodes can stop, and never return. Messages to such a node vanish. */
 export const isCrashStop = (limits: Limits): boolean => !limits.restart && canStopNodes(limits)
 

@@ -4,6 +4,7 @@ export {
   BUDGETS,
   canStopNodes,
   comesWithCrash,
+  defaultUnsentBudget,
   eventOfBudget,
   faultsEndedBy,
   hasFaultThat,
