@@ -24,7 +24,7 @@ import {
   livenessPassText,
   type NextStep,
 } from '../../runner/check/wording/index.js'
-import { hasRunLater, laterStatesText } from '../../runner/deadlines/index.js'
+import { hasRunLater } from '../../runner/deadlines/index.js'
 import {
   compareWithRecord,
   derivationText,
@@ -42,6 +42,7 @@ import type { OutputFlags } from '../../runner/options/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import type { Trace } from '../../traces/index.js'
 import { count, withCommas } from '../../traces/render/index.js'
+import { clockStepsAfter, furtherWorkPhrases } from './after-search.js'
 import { changeLines } from './change-text.js'
 import { expectedText, thrownText } from './check-text.js'
 import { CounterexamplePrinter, runsToDraw } from './counterexample-text.js'
@@ -108,8 +109,8 @@ function searchExtent(
 ): Extent {
   const { report, target, properties } = outcome
   const time = report === undefined ? '' : `, in ${outcome.seconds.toFixed(1)} s`
-  const resume = isResumable && argv ? [resumeStep(argv, outcome.isOverMemoryLimit === true)] : undefined
-  const checked = [[...extentPhrases(outcome, false), ...laterStatesText(outcome.laterSearches)].join(', ') + time]
+  const checked = [[...extentPhrases(outcome, false), ...furtherWorkPhrases(outcome)].join(', ') + time]
+  const resume = isResumable && argv ? [resumeStep(argv, outcome.isOverMemoryLimit === true, report?.end)] : undefined
   if (report === undefined || isRefused(report))
     return { scope: [], assumes: [], checked, notChecked: [], next: resume ?? [] }
   const setting = { target, budgets: report.budgets, activity: report.activity }
@@ -126,7 +127,7 @@ function searchExtent(
   ]
   const handlersNever = report.never.handlersNever.filter((name) => !hasRunLater(outcome.laterSearches, name))
   const neverRan = advises ? neverRanLine(target, isVerbose() ? [] : handlersNever, unreached, style) : []
-  const steps = [...proofOfChange(target, effectiveScope), ...stepsThatCheck(settings)]
+  const steps = [...proofOfChange(target, effectiveScope), ...stepsThatCheck(settings), ...clockStepsAfter(outcome)]
   return {
     scope: scopeLines([{ target, budgets: coveredBudgets(report.budgets, outcome) }]),
     assumes: [assumptionPhrases([searchAssumptions(outcome)]).join('; ')],

@@ -122,7 +122,7 @@ async function searchOnce(
   }
   if (checkpoints?.lacksUnsent && report.resumed !== undefined)
     report = { ...report, resumed: { ...report.resumed, withoutUnsent: true } }
-  if (checkpoint !== undefined && report.end !== 'stop') removeCheckpoint(checkpoint)
+  if (checkpoint !== undefined && !['stop', 'states', 'depth'].includes(report.end)) removeCheckpoint(checkpoint)
   onProgress(report)
   const counterexamples = new Map(
     propertiesToTrace(report, properties, showsReached).map((name) => [

@@ -1,4 +1,5 @@
 /** The adapter for JavaScript libraries. */
+import { stringifyThrown } from '../../../kernel/base/index.js'
 import { installGuards } from '../../../kernel/guards/index.js'
 import { type Json, ModelError } from '../../../kernel/index.js'
 import { describeValue, ignoreRejection } from '../../../kernel/value/index.js'
@@ -33,7 +34,7 @@ export function inProcess<
   if (typeof create !== 'function')
     throw new ModelError('inProcess', `expected a function that starts a node, got ${describeValue(create)}`)
   const connect = () => new LocalConnection(create as unknown as Create)
-  return adapterOf('inProcess', { name: 'the inProcess adapter', digest: '', connect })
+  return adapterOf('inProcess', { name: 'the inProcess adapter', digest: '', reportsDraws: true, connect })
 }
 
 interface Instance {
@@ -81,7 +82,7 @@ export class LocalConnection implements Connection {
         `calls ${environment.refused}(), whose effect would come after the step. Give the library timers and a network that the adapter controls, or run it with jsonLines`,
       )
     if (problem !== undefined) throw new ContractError(`${problem}. Run async code with jsonLines`)
-    return textOf(environment.withLog(reply))
+    return textOf(environment.complete(reply))
   }
 
   private call(instance: Instance, event: AdapterEvent): AdapterReply {
@@ -109,7 +110,7 @@ function expectType<T>(value: T, type: 'function' | 'object', expected: string):
 export function describeException(error: unknown): string {
   const stack = error instanceof Error ? (error.stack ?? '') : ''
   const site = /^\s+at .*[\\/]([^\\/?:]+)(?:\?[^:]*)?(:\d+):\d+\)?$/m.exec(stack)
-  return `${String(error)}${site === null ? '' : ` (${site[1]}${site[2]})`}`
+  return `${stringifyThrown(error)}${site === null ? '' : ` (${site[1]}${site[2]})`}`
 }
 
 /** `JSON.stringify` would turn a Map or a Set into `{}`, and so make different states look equal. */
