@@ -174,7 +174,7 @@ class Reference {
   }
 
   #spend(schedule: readonly ScheduledEvent[]): void {
-    const names: Record<string, string> = { lose: 'loss', duplicate: 'duplication', forge: 'byzantine' }
+    const names: Record<string, string> = { lose: 'loss', drop: 'unsent', duplicate: 'duplication', forge: 'byzantine' }
     const spent = schedule.flatMap((event) => [
       names[event.type] ?? event.type,
       ...(event.type === 'crash' && event.unsynced ? ['unsynced'] : []),
@@ -247,7 +247,8 @@ test('the cases above are not vacuous: runs end in several ways, and every fault
   expect([ends.rest > 0, ends.stuck > 0, budgets.crash!.spent > 0, budgets.timeout!.spent > 0]).not.toContain(false)
   expect(actualCoverage(commit, { faults: { giveUp: 1 } }).budgets.giveUp!.runs).toBeGreaterThan(0)
   expect(actualCoverage(lease(), { faults: { clock: 2, pause: 1 } }).budgetsNever).toEqual([])
-  expect(actualCoverage(hasty(false), { faults: buffered }).budgetsNever).toEqual([])
+  // This protocol has no message for a crash to lose.
+  expect(actualCoverage(hasty(false), { faults: buffered }).budgetsNever).toEqual(['unsent'])
   expect(actualCoverage(counters(everything), {}).budgetsNever).toEqual([])
   expect(actualCoverage(dispatcher(), { faults: { gray: 1, loss: 1, crash: 1 } }).budgetsNever).toEqual([])
   expect(actualCoverage(stream(40, {}), {}).ends.depth).toBeGreaterThan(0)

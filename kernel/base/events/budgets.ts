@@ -36,11 +36,17 @@ export const STOPPING_FAULTS: readonly BudgetName[] = budgetsLimiting(({ stopsNo
 /** Returns the budgets of the faults that a recovery ends. */
 export const faultsEndedBy = (name: BudgetName): BudgetName[] => budgetsLimiting(({ recovery }) => recovery === name)
 
+/** Whether the budget limits what a crash does to its node's messages, and so adds no failure of its own to a scenario. */
+export const isPartOfCrash = (name: string): boolean => BY_BUDGET.get(name)?.messages === 'drops'
+
+/** Whether a limit only says what a crash means by default, so that reports neither list it nor miss its events. */
+export const comesWithCrash = (name: string, limit: number): boolean => isPartOfCrash(name) && limit === Infinity
+
 /** Returns the faults of which one needs a budget before this budget can be spent. Most budgets have none. */
 export function prerequisitesOf(name: BudgetName): readonly BudgetName[] {
   const { isRecovery, node, spends } = eventOfBudget(name)
   if (isRecovery) return faultsEndedBy(name)
-  return node?.where.up === false ? STOPPING_FAULTS : spends.filter((other) => other !== name)
+  return node?.where.up === false || isPartOfCrash(name) ? STOPPING_FAULTS : spends.filter((other) => other !== name)
 }
 
 const totalOf = (limits: Limits, names: readonly BudgetName[]): number =>
@@ -57,6 +63,13 @@ export const awaitedBudgets = (limits: Limits): BudgetName[] =>
     .map(({ budget }) => budget.name)
 
 export const canStopNodes = (limits: Limits): boolean => totalOf(limits, STOPPING_FAULTS) > 0
+
+/**
+ * A handler writes and sends in one step, so only this fault can separate the two. A protocol with a `runtime` is real code and
+ * keeps its sends, since the crash of a simulated program already falls between its effects.
+ */
+export const defaultUnsentBudget = ({ runtime }: { readonly runtime?: unknown }, limits: Limits): number =>
+  runtime === undefined && canStopNodes(limits) ? Infinity : 0
 
 /** Whether nodes can stop, and never return. Messages to such a node vanish. */
 export const isCrashStop = (limits: Limits): boolean => !limits.restart && canStopNodes(limits)
