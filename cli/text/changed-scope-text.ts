@@ -24,7 +24,7 @@ function commandForChange(
   { target, untestedChange: place }: ExhaustOutcome,
   { effectiveScope, faults }: ExhaustContext,
 ): string | undefined {
-  if (place?.type === 'world') return `${commandForTarget('check', target)} --expected`
+  if (place?.type === 'world' || place?.type === 'raised-bounds') return `${commandForTarget('check', target)} --expected`
   const config = place?.type === 'config' ? place.config : effectiveScope
   if (config === undefined) return undefined
   return place !== undefined && Object.hasOwn(target.protocol.definition.configs, config)

@@ -26,9 +26,10 @@ export interface ChangeEffect {
 
 /**
  * Where the change of a variant or an edited copy takes effect, although it did not in the scope that `exhaust` chose: in a
- * configuration or scope, or in a generated world. `interrupted` means that a limit ended the look for such a place.
+ * configuration or scope, in a generated world, or with raised bounds. `interrupted` means that a limit ended the look for such a place.
  */
 export type UntestedChange =
   | { readonly type: 'config'; readonly config: string }
   | { readonly type: 'world' }
+  | { readonly type: 'raised-bounds' }
   | { readonly type: 'interrupted' }

@@ -4,12 +4,14 @@
  */
 
 import { PROOF_STATES } from '../../explore/index.js'
+import type { BudgetName } from '../../kernel/base/events/index.js'
 import { propertiesFor } from '../../properties/index.js'
 import { differsInRuns, differsInWorlds, type Sampling } from '../change/index.js'
 import type { UntestedChange } from '../change/result.js'
-import { allowsWorlds } from '../check/worlds/plan.js'
+import { allowsWorlds, hasRaisedBounds } from '../check/worlds/plan.js'
+import { FAR, RaisableBounds } from '../check/worlds/raised-target.js'
 import { changedBaseOf, previousModelOf } from '../loading/changed-base.js'
-import { configName, exhaustiveScopesOf, expectationAt } from '../loading/targets.js'
+import { configName, exhaustiveScopesOf, expectationAt, type Target } from '../loading/targets.js'
 import { reportPhase } from '../platform/activity/index.js'
 import { UsageError } from '../platform/errors.js'
 import type { WorkerPool } from '../workers/pool.js'
@@ -39,7 +41,7 @@ export const hasTestedOnlyBase = ({ changeEffect }: ExhaustOutcome): boolean =>
 
 /**
  * Returns `undefined` if the change took effect in the search that had this outcome, or if no step was seen to differ in any
- * scope, named configuration or generated world.
+ * scope, named configuration or generated world, nor with raised bounds.
  */
 export async function findChangedScope(search: Search, outcome: ExhaustOutcome): Promise<ChangedScope | undefined> {
   const { pool, stop, searched } = search
@@ -63,11 +65,27 @@ async function findElsewhere(search: Search, sampling: Sampling): Promise<Change
     flags,
     searched: { target },
   } = search
-  const found = await firstDiffering(sampling, await otherScopes(search))
-  // A world has budgets of its own, so it says nothing about those that the user has asked for.
-  if (found !== undefined || !allowsWorlds(target.suite) || Object.keys(flags.faults ?? {}).length > 0) return found
+  const scopes = await otherScopes(search)
+  const found = await firstDiffering(sampling, scopes)
+  // Worlds and raised bounds have budgets of their own, so they say nothing about those that the user has asked for.
+  if (found !== undefined || Object.keys(flags.faults ?? {}).length > 0) return found
   const properties = flags.property === undefined ? propertiesFor(target.suite, null) : target.properties
-  return (await differsInWorlds(sampling, { ...target, properties })) ? { place: { type: 'world' } } : undefined
+  if (allowsWorlds(target.suite) && (await differsInWorlds(sampling, { ...target, properties })))
+    return { place: { type: 'world' } }
+  for (const each of [target, ...scopes.map(({ sampled }) => sampled.target)])
+    if (await differsWithRaisedBounds(sampling, each)) return { place: { type: 'raised-bounds' } }
+  return undefined
+}
+
+/** A change to the fifth retry takes effect in no scope that allows two timeouts. */
+async function differsWithRaisedBounds(sampling: Sampling, target: Target): Promise<boolean> {
+  if (!hasRaisedBounds(target)) return false
+  const bounds = new RaisableBounds(target)
+  const raised = bounds.raise(bounds.above(Object.keys(bounds.declared) as BudgetName[], FAR), target.properties)
+  if (raised === undefined) return false
+  // The steps of a target that is marked as a world are not compared with the base.
+  const { isWorld: _isWorld, raised: _raised, ...plain } = raised
+  return differsInRuns(sampling, plain, raised.replacedBudgets ?? {})
 }
 
 /** Returns the name of a small scope in which the change takes effect, for a report to suggest. */

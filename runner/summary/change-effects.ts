@@ -103,9 +103,11 @@ function untestedText(effect: EffectSummary, isQuick: boolean, names: OptionName
   return `${lead} ${condition}, try ${attemptsAt(effect, isQuick, names).join(', then ')}.`
 }
 
+const UNNAMED_PLACES = { world: 'in a generated world', 'raised-bounds': 'with raised bounds' }
+
 function untestedPlaceText(place: UntestedChange): string {
   if (place.type === 'interrupted') return 'The search was stopped before it could tell whether steps differ elsewhere.'
-  const where = place.type === 'world' ? 'in a generated world' : `with --config ${place.config}`
+  const where = place.type === 'config' ? `with --config ${place.config}` : UNNAMED_PLACES[place.type]
   return `The change takes effect ${where}, which this search has not judged. To accept this scope all the same, name it with --config.`
 }
 
