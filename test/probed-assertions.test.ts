@@ -14,7 +14,7 @@ const { role, next, send, setTimer, protocol } = vocabulary<{
 const Counter = Record({ count: 0 })
 const common = { name: 'probed', cluster: () => ({ node: 1 }), configs: { only: {} }, workload: () => [] }
 
-test('an assertion in a timer beyond the bound is not a failure', async () => {
+test('an assertion in a timer beyond a bound that the design assumes is not a failure', async () => {
   const node = role({
     init: () => next(Counter(), setTimer('count')),
     timeout: {
@@ -24,9 +24,11 @@ test('an assertion in a timer beyond the bound is not a failure', async () => {
       },
     },
   })
-  const subject = suite(protocol({ ...common, roles: { node }, bounds: { timeout: 2 } }), [
-    always<Untyped>('bounded', ({ nodes }) => nodes.node[0].count < 3),
-  ])
+  const subject = suite(
+    protocol({ ...common, roles: { node }, bounds: { timeout: 2 } }),
+    [always<Untyped>('bounded', ({ nodes }) => nodes.node[0].count < 3)],
+    { worlds: { bounds: { timeout: 2 } } },
+  )
   expect((await check(subject, { runs: 5, workers: 1 })).verdict).toBe('valid')
 })
 

@@ -32,5 +32,5 @@ export const countingSuite = suite(
     sometimes('an item is seen', ({ nodes }) => nodes.b[0]!.seen === 1),
     always('no item is ever seen', ({ nodes }) => nodes.b[0]!.seen === 0, { refuted: { once: 'it has no faults' } }),
   ],
-  { variants: [{ variant: twice, caughtBy: 'no item is ever seen' }] },
+  { variants: [{ variant: twice, caughtBy: 'an item is seen' }] },
 )

@@ -13,7 +13,7 @@ describe('under StrykerJS', () => {
       const [declared] = task.suite!.suite!.tasks
       expect(declared!.type === 'suite' && declared!.tasks.map(({ name }) => name)).toEqual([
         'once: every property is as expected',
-        "twice is caught by 'no item is ever seen'",
+        "twice is caught by 'an item is seen'",
       ])
     })
   })

@@ -1,7 +1,7 @@
 /** The report files of `check`: `--report`, `--html` and `--junit`. */
 import { dirname } from 'node:path'
 import type { CheckFlags, CheckRun } from '../../runner/check/index.js'
-import type { OutputFlags } from '../../runner/options/index.js'
+import { expectReplaceable, type OutputFlags } from '../../runner/options/index.js'
 import { isStream, statOf, writeText } from '../../runner/platform/index.js'
 import type { SourceFlags } from '../pages/source-flags.js'
 import { print } from '../print.js'
@@ -20,7 +20,7 @@ export async function writeReportFiles(
   const { report, html, junit } = flags
   const lines: string[] = []
   if (junit !== undefined) {
-    writeText(junit, (await import('../text/check-junit.js')).checkJunit(run))
+    writeReport('junit', junit, (await import('../text/check-junit.js')).checkJunit(run))
     lines.push(`junit: ${junit}`)
   }
   if (report !== undefined) {
@@ -29,7 +29,7 @@ export async function writeReportFiles(
   }
   if (html !== undefined) {
     const { singlePage } = await import('../pages/check-pages.js')
-    writeText(html, await singlePage(dirname(html), run, isOverview, drawn, flags))
+    writeReport('html', html, await singlePage(dirname(html), run, isOverview, drawn, flags))
     lines.push(`page: ${html}`)
   }
   if (lines.length > 0 && !flags.json && !flags.quiet) print(`\n${lines.join('\n')}\n`, flags)
@@ -56,6 +56,14 @@ async function writeErrorReports(
   { html, junit }: Record<'html' | 'junit', string | undefined>,
   message: string,
 ): Promise<void> {
-  if (junit !== undefined) writeText(junit, (await import('../text/check-junit.js')).errorJunit(message))
-  if (html !== undefined) writeText(html, (await import('../pages/error-page.js')).errorPage(message))
+  if (junit !== undefined)
+    writeReport('junit', junit, (await import('../text/check-junit.js')).errorJunit(message))
+  if (html !== undefined)
+    writeReport('html', html, (await import('../pages/error-page.js')).errorPage(message))
+}
+
+/** A trace or another report of this check may have taken the name since the guard accepted it. */
+function writeReport(option: 'html' | 'junit', file: string, text: string): void {
+  expectReplaceable(`--${option}`, file, option === 'html' ? 'page' : 'junit')
+  writeText(file, text)
 }

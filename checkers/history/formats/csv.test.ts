@@ -148,3 +148,8 @@ test.each([
 ])('a table is refused with %s', (_, text, message) => {
   expect(errorOf(text)).toContain(message)
 })
+
+test('recognises a header whose quoted title spans lines', () => {
+  const text = rows('client,op,value,start,end,"Latency', '(ms)"', 'a,write,3,10,14,4')
+  expect(readHistory(text).history).toHaveLength(2)
+})

@@ -12,7 +12,7 @@ import { eachLine } from '../bytes/lines.js'
 import { HistoryError } from '../error.js'
 import { dropReceipts } from '../receipts.js'
 import { Collector, type ReaderOptions, type Recorded, type RecordedHistory } from '../recorded.js'
-import { peek, type Source, type SourceLine, sourceLocation } from '../source.js'
+import { malformedError, peek, type Source, type SourceLine, sourceLocation } from '../source.js'
 import { addInvocations } from './completions.js'
 import { etcdReport } from './etcd-report.js'
 import { splitPairs } from './independent.js'
@@ -102,6 +102,12 @@ class JsonReader {
   #readOther(line: SourceLine, object?: JsonObject): void {
     // A JSON value other than an object is not a valid log line either.
     if (object === undefined && isJson(line.text)) parseEventLine(this.events.collector.source, line)
+    if (MISREAD_OBJECT.test(line.text))
+      throw malformedError(this.events.collector.source, line, 0, {
+        expected: 'one encoding in the whole file',
+        got: 'events in UTF-8 after text in UTF-16',
+        hint: 'save each part as UTF-8 before you join them',
+      })
     this.#others += 1
     this.#firstOther ??= line
   }
@@ -159,6 +165,12 @@ class JsonReader {
     collector.note(`${lines} left out (line ${number}: ${showValue(text.trim())})`)
   }
 }
+
+/**
+ * Events in UTF-8 that were appended to a file in UTF-16 decode without an error, as one line that would be left out unjudged. It has no
+ * ASCII character, and the bytes `{"` have become one of these two.
+ */
+const MISREAD_OBJECT = /^[^ -~]*[\u227b\u7b22][^ -~]{20}/
 
 const hasObject = (text: string) => findObjectAfterPrefix(text) !== undefined
 

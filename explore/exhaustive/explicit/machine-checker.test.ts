@@ -45,7 +45,7 @@ test('a constraint that leaves only the initial state makes a pass vacuous', () 
       ({ n }: View) =>
         n < 1,
   } as never)
-  expect(exhaustMachine(machineSuite(frozen, [below(2) as never])).properties).toMatchObject([
+  expect(exhaustMachine(machineSuite(frozen, [below(3) as never])).properties).toMatchObject([
     { verdict: 'unknown', reason: 'vacuous: only the initial state was reached within the constraint' },
   ])
 })

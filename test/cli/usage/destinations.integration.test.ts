@@ -160,3 +160,10 @@ test('the library refuses to record over a recording before it loads the adapter
   const history = join(projectOf({ 'h.jsonl': staleRead(1) }), 'h.jsonl')
   await expect(recordAndCheck('missing-adapter.ts', { history })).rejects.toThrow(/a recording replaces nothing/)
 })
+
+test('a report does not replace another that the same check wrote through a link', async () => {
+  const cwd = projectOf({})
+  symlinkSync('report.xml', join(cwd, 'page.html'))
+  expect(await quickly(`${BUG} --junit report.xml --html page.html`, { cwd })).toMatchObject({ code: 254 })
+  expect(readFileSync(join(cwd, 'report.xml'), 'utf8')).toContain('<testsuites')
+})
