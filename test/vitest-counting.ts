@@ -26,11 +26,12 @@ const twice = variant(counting, 'twice', {
   b: { receive: { item: (state) => next(state.set('seen', state.seen + 2)) } },
 })
 
-export const countingSuite = suite(
-  counting,
-  [
-    sometimes('an item is seen', ({ nodes }) => nodes.b[0]!.seen === 1),
-    always('no item is ever seen', ({ nodes }) => nodes.b[0]!.seen === 0, { refuted: { once: 'it has no faults' } }),
-  ],
-  { variants: [{ variant: twice, caughtBy: 'an item is seen' }] },
-)
+/** A single run decides each of its properties. */
+export const countingSuite = suite(counting, [
+  sometimes('an item is seen', ({ nodes }) => nodes.b[0]!.seen === 1),
+  always('no item is ever seen', ({ nodes }) => nodes.b[0]!.seen === 0, { refuted: { once: 'it has no faults' } }),
+])
+
+export const suiteWithBug = suite(counting, [always('an item counts once', ({ nodes }) => nodes.b[0]!.seen <= 1)], {
+  variants: [{ variant: twice, caughtBy: 'an item counts once' }],
+})
