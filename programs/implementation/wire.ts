@@ -76,7 +76,7 @@ export interface AdapterReply<State = Json, Message = AdapterMessage> {
   readonly exception?: string
 }
 
-/** @internal A reply with what Faultline has observed of a node that runs in its own process. */
+/** A reply with what Faultline has observed of a node that runs in its own process. */
 export interface ObservedReply extends AdapterReply {
   /** Set once the node has drawn a random value, or read its seed. */
   readonly drawsRandom?: true
