@@ -7,9 +7,16 @@ import type { Style } from './style.js'
 import { wrapped } from './wrap.js'
 
 /** The paragraph between the reports of the two searches. */
-export function secondSearchText(first: ExhaustOutcome, second: ExhaustOutcome, style: Style): string {
+export function secondSearchText(
+  first: ExhaustOutcome,
+  second: ExhaustOutcome,
+  { testsRepair }: ExhaustContext,
+  style: Style,
+): string {
   const [missed, changed] = [configName(first.target), configName(second.target)]
-  const text = `In ${missed}, no step was seen to differ from the base, ${first.changeEffect!.base}. The change takes effect in ${changed}, so that scope decides the result.`
+  const text = testsRepair
+    ? `In ${missed}, the base keeps the repaired property too. It is expected to violate it in ${changed}, so that scope decides the result.`
+    : `In ${missed}, no step was seen to differ from the base, ${first.changeEffect!.base}. The change takes effect in ${changed}, so that scope decides the result.`
   return `${wrapped(escapeInvisible(text), style, 0).join('\n')}\n`
 }
 
@@ -24,7 +31,8 @@ function commandForChange(
   { target, untestedChange: place }: ExhaustOutcome,
   { effectiveScope, faults }: ExhaustContext,
 ): string | undefined {
-  if (place?.type === 'world' || place?.type === 'raised-bounds') return `${commandForTarget('check', target)} --expected`
+  if (place?.type === 'world' || place?.type === 'raised-bounds')
+    return `${commandForTarget('check', target)} --expected`
   const config = place?.type === 'config' ? place.config : effectiveScope
   if (config === undefined) return undefined
   return place !== undefined && Object.hasOwn(target.protocol.definition.configs, config)

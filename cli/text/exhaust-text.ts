@@ -74,7 +74,7 @@ export function exhaustText(
   if (first === undefined) return report
   return [
     searchText(first.outcome, first.context, style, flags, false),
-    secondSearchText(first.outcome, outcome, style),
+    secondSearchText(first.outcome, outcome, context, style),
     report,
   ].join('\n')
 }

@@ -10,17 +10,18 @@ import type { AnyProperty } from './property-types.js'
 import type { Suite } from './suite-types.js'
 import { findProperty, isWaived } from './waivers.js'
 
-/** Whether the suite permits a violation of the property in one of its named configurations. */
-type MayViolate = (property: AnyProperty) => boolean
+/** The named configurations in which the suite permits a violation of the property. */
+type ViolatingConfigs = (property: AnyProperty) => readonly string[]
 
 /** By the definition of a protocol: the names that its suites list in `repaired`. */
 const promises = new WeakMap<object, readonly string[]>()
 
 /** Returns the suite with the repairs that its option `repaired` lists, and with those that its bases have promised. */
-export function withRepairs(suite: Suite, given: unknown, mayViolate: MayViolate): Suite {
+export function withRepairs(suite: Suite, given: unknown, violatingConfigs: ViolatingConfigs): Suite {
   const { protocol, properties } = suite
   const inherited = inheritedRepairs(suite)
-  const isRepairable = (property: AnyProperty): boolean => inherited.includes(property.name) || mayViolate(property)
+  const isRepairable = (property: AnyProperty): boolean =>
+    inherited.includes(property.name) || violatingConfigs(property).length > 0
   const own = given === undefined ? [] : resolveRepairs(suite, given, isRepairable)
   const repaired = [...new Set([...inherited, ...own])]
   if (repaired.length === 0) return suite
@@ -28,6 +29,9 @@ export function withRepairs(suite: Suite, given: unknown, mayViolate: MayViolate
   return {
     ...suite,
     repaired,
+    repairedIn: Object.fromEntries(
+      properties.filter(({ name }) => repaired.includes(name)).map((each) => [each.name, violatingConfigs(each)]),
+    ),
     properties: properties.map((each) => (repaired.includes(each.name) ? withoutExpectations(each) : each)),
   }
 }
@@ -42,7 +46,7 @@ function inheritedRepairs(suite: Suite): string[] {
 }
 
 /** Validates the option, which may have titles too, and returns the names of its properties. */
-function resolveRepairs(suite: Suite, given: unknown, isRepairable: MayViolate): string[] {
+function resolveRepairs(suite: Suite, given: unknown, isRepairable: (property: AnyProperty) => boolean): string[] {
   const refuse = (problem: string) => new ModelError(suite.protocol.name, `expected repaired to ${problem}`)
   if (!Array.isArray(given) || given.some((key) => typeof key !== 'string'))
     throw refuse(`be ['name of a property'], got ${describeValue(given)}`)

@@ -48,6 +48,8 @@ export interface RaisedBoundsOutcome {
   readonly runs: number
   /** The highest value of each bound that was raised. */
   readonly bounds: Readonly<Record<string, number>>
+  /** Whether the configuration has a `finally` property, which the highest bounds leave out. */
+  readonly skipsFinally?: boolean
   /** Why it ended early, if it did. */
   readonly interrupted?: string | undefined
   /** The check of a failure that the shipped base has too. It has no bearing on the verdicts. */

@@ -88,6 +88,25 @@ async function differsWithRaisedBounds(sampling: Sampling, target: Target): Prom
   return differsInRuns(sampling, plain, raised.replacedBudgets ?? {})
 }
 
+/**
+ * Returns a search for each repaired property that the base keeps in the searched scope, where a proof says nothing about the
+ * repair. It has only that property, since the configuration may have other expected violations.
+ */
+export async function findRepairSearches({ flags, searched }: Search): Promise<NamedSearchPlan[]> {
+  const { target, word } = searched
+  const { checkpoint: _checkpoint, resume: _resume, disk: _disk, ...shortFlags } = flags
+  const plans: NamedSearchPlan[] = []
+  for (const [property, configs] of Object.entries(target.suite.repairedIn ?? {})) {
+    const isSelected = flags.property === undefined || target.properties.some(({ name }) => name === property)
+    if (!isSelected || configs.length === 0 || configs.includes(configName(target))) continue
+    const config = configs.find((each) => smallScopesOf(searched).includes(each)) ?? configs[0]!
+    const limits = { search: 'breadth-first', defaultStates: PROOF_STATES } as const
+    const plan = await applicablePlan(word, { ...shortFlags, ...limits, config, property: [property] })
+    if (plan !== undefined) plans.push(plan)
+  }
+  return plans
+}
+
 /** Returns the name of a small scope in which the change takes effect, for a report to suggest. */
 export async function suggestChangedScope(search: Search): Promise<string | undefined> {
   const small = smallScopesOf(search.searched)

@@ -34,6 +34,8 @@ export interface ExhaustContext {
   readonly effectiveScope?: string | undefined
   /** The search of the default scope, if this one followed it because the change took no effect there. */
   readonly firstSearch?: { readonly outcome: ExhaustOutcome; readonly context: ExhaustContext }
+  /** Whether this search follows the first because the base has a repaired anomaly only here. */
+  readonly testsRepair?: boolean
   /** The lines of the user's model that never ran. */
   readonly unreached?: LineCoverage | undefined
   /** Whether the search was interrupted or reached a limit, and has left a checkpoint. */

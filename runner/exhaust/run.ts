@@ -20,7 +20,13 @@ import { type RunSummary, summarise } from '../summary/index.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 import { withinLimit } from '../workers/within-limit.js'
-import { type ChangedScope, findChangedScope, hasTestedOnlyBase, suggestChangedScope } from './changed-scope.js'
+import {
+  type ChangedScope,
+  findChangedScope,
+  findRepairSearches,
+  hasTestedOnlyBase,
+  suggestChangedScope,
+} from './changed-scope.js'
 import { isProvedBySearch, searchEvidence } from './evidence.js'
 import { type ExhaustContext, isComplete } from './json.js'
 import type { ExhaustFlags } from './options.js'
@@ -61,7 +67,8 @@ type Search = (plan: NamedSearchPlan) => Promise<ExhaustRun>
  * Returns a function that executes a search and saves its traces. The traces of its calls get distinct names.
  *
  * A scope that the user did not choose may miss the change of a variant or an edited copy. A pass there is then followed by
- * the search of a scope that the change affects, or becomes `unknown` if there is no small one.
+ * the search of a scope that the change affects, or becomes `unknown` if there is no small one. Such a scope may also miss
+ * the anomaly that the design promises to repair, which is then searched where the base has it.
  */
 export function searchRunner(flags: ExhaustFlags, pool: WorkerPool, stop: Stop, observer: SearchObserver): Search {
   const search = singleSearchRunner(flags, pool, stop, observer)
@@ -75,11 +82,19 @@ export function searchRunner(flags: ExhaustFlags, pool: WorkerPool, stop: Stop, 
       const effectiveScope = needsAdvice ? await suggestChangedScope(elsewhere) : undefined
       return effectiveScope === undefined ? first : concluded(first.outcome, { ...first.context, effectiveScope }, plan)
     }
+    const after = (second: ExhaustRun, testsRepair = false): ExhaustRun => ({
+      ...second,
+      context: { ...second.context, firstSearch: first, testsRepair, isResumable: false },
+    })
+    let repair: ExhaustRun | undefined
+    for (const repairPlan of await findRepairSearches(elsewhere)) {
+      repair = after(await search(repairPlan), true)
+      if (repair.summary.status !== 'passed') return repair
+    }
     const found = await findChangedScope(elsewhere, first.outcome)
-    if (found === undefined) return first
+    if (found === undefined) return repair ?? first
     const second = found.plan && (await search(found.plan))
-    if (second !== undefined && judgesChange(second, found))
-      return { ...second, context: { ...second.context, firstSearch: first, isResumable: false } }
+    if (second !== undefined && judgesChange(second, found)) return after(second)
     const outcome = { ...first.outcome, verdict: 'unknown', asExpected: null, untestedChange: found.place } as const
     return concluded(outcome, first.context, plan)
   }

@@ -71,3 +71,16 @@ test.each([
 ])('%j is refused', (options, message) => {
   expect(() => suite(cappedAt(100), inherited, options as never)).toThrow(message)
 })
+
+test('exhaust searches a promised repair where the base has the anomaly, although the change takes effect elsewhere', async () => {
+  const doubled = variant(base, 'doubled', {
+    store: {
+      receive: { put: (state, { from, value }) => next(state.set('value', 2 * value), send(from, { type: 'stored' })) },
+    },
+  })
+  expect(await exhaust(suite(doubled, inherited, REPAIRED), { workers: 1 })).toMatchObject({
+    verdict: 'invalid',
+    config: 'large',
+    firstSearch: { config: 'calm', verdict: 'valid' },
+  })
+})
