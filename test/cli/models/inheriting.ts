@@ -15,7 +15,8 @@ const writingTo = (name: string, quorum: number) => variant(weak, name, { rules:
 const properties = propertiesOf(quorumStore, 'linearizable')
 
 export const unchanged = suite(weak, properties)
-export const tooFew = suite(writingTo('too-few', 2), properties)
+// A generated world would show its bug outright, and this suite is about the inherited expectation.
+export const tooFew = suite(writingTo('too-few', 2), properties, { worlds: false })
 export const corrected = suite(writingTo('to-all', 3), properties)
 export const restated = suite(
   writingTo('restated', 3),

@@ -41,7 +41,7 @@ const parcels = protocol({
 
 export const original = suite(parcels, [
   finallyHolds<ViewOf<typeof parcels>>('the depot is informed', ({ nodes }) => nodes.depot[0]!.isInformed, {
-    refuted: { plain: 'the report may be lost' },
+    refuted: ({ reminds, route }) => (route > 1 ? null : reminds ? undefined : 'the report may be lost'),
   }),
 ])
 const reusing = (changed: typeof parcels) => suite(changed, original.properties as never)
