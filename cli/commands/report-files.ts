@@ -56,10 +56,8 @@ async function writeErrorReports(
   { html, junit }: Record<'html' | 'junit', string | undefined>,
   message: string,
 ): Promise<void> {
-  if (junit !== undefined)
-    writeReport('junit', junit, (await import('../text/check-junit.js')).errorJunit(message))
-  if (html !== undefined)
-    writeReport('html', html, (await import('../pages/error-page.js')).errorPage(message))
+  if (junit !== undefined) writeReport('junit', junit, (await import('../text/check-junit.js')).errorJunit(message))
+  if (html !== undefined) writeReport('html', html, (await import('../pages/error-page.js')).errorPage(message))
 }
 
 /** A trace or another report of this check may have taken the name since the guard accepted it. */

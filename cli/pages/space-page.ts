@@ -6,7 +6,6 @@ import { unexercisedWarnings } from '../../runner/check/wording/index.js'
 import type { ExhaustContext, ExhaustOutcome } from '../../runner/exhaust/index.js'
 import { truncateForPage } from '../../runner/history/page/index.js'
 import { configName } from '../../runner/loading/index.js'
-import type { SourceFlags } from './source-flags.js'
 import { fileNamePart, writeText } from '../../runner/platform/index.js'
 import type { RunSummary } from '../../runner/summary/index.js'
 import { propertyTitle } from '../../traces/index.js'
@@ -16,6 +15,7 @@ import { exhaustVerdictText, searchPhrases, stateSpaceLines } from '../text/exha
 import { styleOf } from '../text/style.js'
 import { writeCounterexamples } from './check-pages.js'
 import { recordedPage } from './html.js'
+import type { SourceFlags } from './source-flags.js'
 
 export async function writeSpacePages(
   html: string,

@@ -6,7 +6,6 @@ import { isHistoryProperty, isScript } from '../../kernel/base/property-kinds/in
 import { ModelError } from '../../kernel/index.js'
 import { codeOfTrace, pageNamer } from '../../runner/causes/index.js'
 import { modelOf, notesOnTrace, replayOnModel, type TracedModel } from '../../runner/counterexamples/index.js'
-import type { SourceFlags } from './source-flags.js'
 import { UsageError } from '../../runner/platform/index.js'
 import { systemOf, type Trace, type TraceCode } from '../../traces/index.js'
 import { codeNotes, type Note } from '../../traces/render/index.js'
@@ -15,6 +14,7 @@ import { NO_MODEL_NOTICE } from './html.js'
 import { embedModel, type PageModel } from './model.js'
 import { fullReport, shownTrace } from './page-data.js'
 import { CAN_LOCATE_SOURCE, protocolOfVariant, sourcesOfTrace } from './source/sources.js'
+import type { SourceFlags } from './source-flags.js'
 
 /** Budget of model steps for computing a page, beyond those of the trace. */
 const STEPS_MAX = 60_000

@@ -18,12 +18,12 @@ test.each<[string, Interceptor]>([
   expect([verdict, reason]).toEqual(['invalid', 'the transfers do not explain the final balance of 2 accounts'])
 })
 
-test('bank ignores the transfers of a history that another tool recorded', async () => {
+test('bank also judges the final reads of a history that another tool recorded', async () => {
   const adapter = memoryAdapter((op, apply) => (op.f === 'transfer' ? { type: 'ok' } : apply()))
   const { file, lines, verdict } = await recordTrial(adapter, { workload: 'bank' })
   const events = lines.slice(1).map((line) => `${JSON.stringify(line)}\n`)
   writeFileSync(file, events.join(''))
-  expect([verdict, (await checkLater(file, { check: 'bank' })).verdict]).toEqual(['invalid', 'valid'])
+  expect([verdict, (await checkLater(file, { check: 'bank' })).verdict]).toEqual(['invalid', 'invalid'])
 })
 
 test.each(['register', 'list-append'] as const)('%s finds a store that loses a retired key', async (workload) => {

@@ -20,7 +20,7 @@ const propertyOf = <P extends { name: string }>(properties: readonly P[], name: 
   properties.find((each) => each.name === name)!
 
 describe('a script is judged like a sometimes', () => {
-  const checks = suite(payments, [chargedAtMost(9), twice()])
+  const checks = suite(payments, [chargedAtMost(9), twice()], { worlds: false })
 
   test('by check', async () => {
     const { targets, verdict, traces } = await check(checks, { database: false })
@@ -175,6 +175,6 @@ describe('a script changes no other result', () => {
 
   test('and takes no part in generated scenarios', async () => {
     const options = { vary: true, scenarios: 3, runs: 5, database: false }
-    expect((await check(suite(payments, [...scripts, ...others]), options)).verdict).toBe('valid')
+    expect((await check(suite(payments, [...scripts, ...others], { worlds: false }), options)).verdict).toBe('valid')
   })
 })

@@ -18,6 +18,8 @@ import { buildExchange, exchangeShapes, isGood, ProgressOracle } from './exchang
 const CASES = Number(process.env.SOUNDNESS_CASES ?? tries(120, 1_500))
 const SEED = Number(process.env.SOUNDNESS_SEED ?? 1)
 const STATES_MAX = 150
+/** The oracle knows only the declared bounds, so raising them would cost time and test nothing. */
+const DECLARED_SCOPE = { worlds: false } as const
 
 const outcomeOf = ({ verdict, cause }: PropertyVerdict): string => cause ?? verdict
 
@@ -56,7 +58,7 @@ test('progress is judged as by the oracle, and `check` never contradicts `exhaus
       if (oracle.states === undefined) return
       const holds = (view: AnyView): boolean => isGood(shape, view.nodes.peer!)
       for (const property of [finallyHolds('good', holds), eventually('good', holds)]) {
-        const subject = suite(protocol as never, [property] as never)
+        const subject = suite(protocol as never, [property] as never, DECLARED_SCOPE)
         const isFinally = property.kind === 'finally'
         const allowed = isFinally ? allowedForFinally(oracle, oracle.states) : allowedForEventually(oracle)
         const exhausted = await exhaust(subject, { workers: 1 })

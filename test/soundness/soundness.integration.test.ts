@@ -105,7 +105,8 @@ async function compareCommands({ protocol, naive, expected }: Subject): Promise<
   const [known, deepest] = expected
   const asked = [...(deepest ? [deepest] : []), ...(naive.isComplete ? [known!] : [])]
   if (asked.length === 0 || naive.levels.length === 1) return
-  const subject = suite(protocol as never, asked.map(({ property }) => property) as never)
+  // The naive search knows only the declared scope, so going beyond it would cost time and test nothing.
+  const subject = suite(protocol as never, asked.map(({ property }) => property) as never, { worlds: false })
   const violated = deepest ? [deepest.property.name] : []
   const namesOf = (properties: readonly { name: string; verdict: string }[]): string[] =>
     properties.filter(({ verdict }) => verdict === 'invalid').map(({ name }) => name)

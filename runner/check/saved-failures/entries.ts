@@ -10,6 +10,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs'
 import { basename, dirname, join } from 'node:path'
 import { decodeFile } from '../../../checkers/history/bytes/index.js'
+import { HistoryError } from '../../../checkers/history/index.js'
 import { holdsSecret } from '../../../kernel/base/secrets/index.js'
 import { canonicalText } from '../../../kernel/index.js'
 import {
@@ -61,12 +62,13 @@ function entryNames(folder: string): string[] {
   }
 }
 
-/** A missing file causes no warning: a concurrent check may have removed it since it was listed. */
+/** A file that is not text is set aside. A missing one causes no warning: a concurrent check may have removed it since it was listed. */
 function textOf(file: string): string | undefined {
   try {
     return decodeFile(readFileSync(file), file)
   } catch (error) {
-    if (!isMissing(error)) warn(`cannot read ${file}: ${(error as Error).message}`)
+    if (error instanceof HistoryError) setAside(file, error.message)
+    else if (!isMissing(error)) warn(`cannot read ${file}: ${(error as Error).message}`)
     return undefined
   }
 }

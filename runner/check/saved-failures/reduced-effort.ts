@@ -41,8 +41,6 @@ function dependsOnUnprovedTime(trace: Trace, { target, laterSearches = [] }: Tar
   const { name } = trace.property
   const lastTick = lastTickOf(trace) ?? 0
   const isJudgedLater = target.properties.some((each) => each.name === name && isJudgedPastHorizon(target, each))
-  const isProvedLater = laterSearches.some(
-    ({ horizon, proved }) => horizon >= lastTick && proved.includes(name),
-  )
+  const isProvedLater = laterSearches.some(({ horizon, proved }) => horizon >= lastTick && proved.includes(name))
   return lastTick > 0 && isJudgedLater && !isProvedLater
 }

@@ -17,7 +17,7 @@ import { awaitJob, consumeBatches, SHRINK_GRACE } from '../../workers/deadline.j
 import { hasUnexpectedViolation } from '../goal.js'
 import type { SavedFailure } from '../result.js'
 import type { TargetOutcome, WorldsOutcome } from '../target-outcome.js'
-import { WorldFindings, type FurtherSearch, hasFinding, type WorldContext, type WorldTurn } from './findings.js'
+import { type FurtherSearch, hasFinding, type WorldContext, WorldFindings, type WorldTurn } from './findings.js'
 import type { WorldsPlan } from './plan.js'
 import { savedWorldsOf } from './saved.js'
 import type { JobOnWorld, ShrunkFailure } from './worker.js'

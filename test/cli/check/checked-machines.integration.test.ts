@@ -75,10 +75,7 @@ test('samples, shrinks and replays a late action with a thousand successors', { 
 })
 
 test('a pass within a constraint says so', async () => {
-  const text = readFileSync(BASKET, 'utf8').replace(
-    'init:',
-    'constraint: () => ({ paid }) => paid > 0,\n    init:',
-  )
+  const text = readFileSync(BASKET, 'utf8').replace('init:', 'constraint: () => ({ paid }) => paid > 0,\n    init:')
   const { stdout } = await quickly([
     'check',
     `${fileWith(text, 'bounded.ts')}/basket`,

@@ -48,7 +48,8 @@ test('a failed write leaves existing files and other traces intact, and no tempo
   const [first, ...others] = Object.keys(written).sort((_, name) => (name.includes('no-participant') ? 1 : -1))
   expect(others.length).toBeGreaterThan(0)
   // Repeat the check with folders in the way of every trace's temporary file except the first.
-  for (const name of others) mkdirSync(join(blocked, `${name}.faultline-${process.pid}.tmp`, 'inside'), { recursive: true })
+  for (const name of others)
+    mkdirSync(join(blocked, `${name}.faultline-${process.pid}.tmp`, 'inside'), { recursive: true })
   const failed = await quickly(BUG, { cwd: blocked })
   expect(failed).toMatchObject({ code: 1, stdout: expect.stringContaining('VIOLATED') })
   expect(failed.stderr).toMatch(/^warning: cannot write faultline-traces\/.*\.json: /)

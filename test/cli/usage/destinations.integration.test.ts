@@ -2,8 +2,8 @@
 import { existsSync, linkSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { dirname, join } from 'node:path'
-import { describe, expect, test } from 'vitest'
 import { recordAndCheck } from 'faultline/api'
+import { describe, expect, test } from 'vitest'
 import { flagOf } from '../../../runner/options/declare.js'
 import { exportNames } from '../../../traces/export/formats.js'
 import { expectRefused, filesIn, folder, MAIN, quickly, shell } from '../run.js'
@@ -59,7 +59,8 @@ describe.each(
     ...('export' in command.options && flag === '--out' ? ['--export', 'svg'] : []),
     ...(name.startsWith('spark') ? ['--master', 'local'] : []),
   ]
-  const taken = 'kind' in destination ? ['mine'] : ['mine', ...Object.keys(destination.files).map((file) => `mine/${file}`)]
+  const taken =
+    'kind' in destination ? ['mine'] : ['mine', ...Object.keys(destination.files).map((file) => `mine/${file}`)]
 
   test.each(taken)('refuses a file at %s, before any work', async (path) => {
     const files = { [path]: 'my notes\n', 'input.jsonl': staleRead(1) }
@@ -142,7 +143,8 @@ test.each(['jsonl', 'edn', 'edn --pairs'])('a conversion to %s replaces only a c
   for (const input of ['a.jsonl', 'b.jsonl']) expect((await convert(input, '--out marked')).code).toBe(0)
   writeFileSync(join(cwd, 'unmarked'), (await convert('b.jsonl')).stdout)
   expect((await convert('b.jsonl', '--out unmarked')).code).toBe(0)
-  const judge = async (file: string) => (await quickly(`history ${file}`, { cwd })).stdout.replace(/[\d.]+ ms/, '').replaceAll(file, '')
+  const judge = async (file: string) =>
+    (await quickly(`history ${file}`, { cwd })).stdout.replace(/[\d.]+ ms/, '').replaceAll(file, '')
   expect(await judge('marked')).toBe(await judge('unmarked'))
   expect((await convert('a.jsonl', '--out b.jsonl')).code).toBe(254)
   expect(readFileSync(join(cwd, 'b.jsonl'), 'utf8')).toBe(staleRead(2))

@@ -101,7 +101,9 @@ describe('a checkpoint', () => {
   const SEARCH = 'exhaust specs/two-phase-commit --config {"rms":5} --workers 1'
   const SAVED = `${SEARCH} --checkpoint saved`
   const countsOf = async (command: string, cwd: string) => {
-    const { verdict, distinct, generated, depth, proved } = JSON.parse((await quickly(`${command} --json`, { cwd })).stdout)
+    const { verdict, distinct, generated, depth, proved } = JSON.parse(
+      (await quickly(`${command} --json`, { cwd })).stdout,
+    )
     expect(distinct).toBeGreaterThan(0)
     return { verdict, distinct, generated, depth, proved }
   }

@@ -146,7 +146,7 @@ const changed = variant(twoPhaseCommit, 'counts', (original) => ({
     },
   },
 }))
-export const checks = suite(changed, propertiesOf(twoPhaseCommit))
+export const checks = suite(changed, propertiesOf(twoPhaseCommit), { worlds: false })
 `
 
 test('a branch is listed if only steps beyond the bound on timeouts reach it, where no safety property is judged', async () => {
