@@ -263,7 +263,9 @@ export function uncheckedSettings(
   context: CheckContext & FaultTrials,
 ): Unchecked[] {
   const { target } = outcomes[0]!
-  if (target.caughtBy !== null) return []
+  // If the check was stopped before any worker had built the cluster, its function may be what hangs.
+  const isUnbuilt = outcomes.every(({ budgets, interrupted }) => budgets === undefined && interrupted !== undefined)
+  if (target.caughtBy !== null || isUnbuilt) return []
   const settings = findUnchecked('check', outcomes.map(settingOf), context.faults, context.failingFaults?.get(target))
   return [...settings, ...skippedWorlds(target, context)]
 }
