@@ -22,5 +22,27 @@ export const BREAKS: readonly Break[] = [
     upgrade: 'Rename `catalogueOnly` to `listedOnly`',
     edits: [['init --from crdt-state', 'models/crdts/cluster.ts', 'catalogueOnly: true', 'listedOnly: true']],
   },
+  {
+    upgrade: "State the fairness of a machine's liveness property",
+    edits: [
+      [
+        'docs/modelling/machines.md',
+        'peterson.ts',
+        "'waiting', ({ at }) => at.get('p') === 'critical')",
+        "'waiting', ({ at }) => at.get('p') === 'critical', { fairness: { weak: ['GiveWay', 'Enter', 'Leave'] } })",
+      ],
+    ],
+  },
+  {
+    upgrade: 'Declare `unsent: 0` if your sends are durable',
+    edits: [
+      [
+        'docs/tour/two-phase-commit.md',
+        'two-phase-commit.ts',
+        'faults: { crash: 1, restart: 1 }',
+        'faults: { crash: 1, restart: 1, unsent: 0 }',
+      ],
+    ],
+  },
   { upgrade: 'Read `proved` instead of `complete`', facts: { 'field check .targets[].complete': null } },
 ]
