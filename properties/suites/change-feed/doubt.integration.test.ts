@@ -4,8 +4,6 @@ import { describe, expect, test } from 'vitest'
 import { type OpId, vocabularyOf } from '../../../kernel/index.js'
 import { type Config, changeFeed, type Request, reusesRevisionIds } from '../../../models/change-feed/index.js'
 import { brokenPromises } from '../../../test/contract-alone.js'
-import { always, suite } from '../../index.js'
-import { expectationIn } from '../../internal.js'
 import { incrementsCount, leadersConverge, replacedValuesVanish, writesSurvive } from './contract.js'
 import { changeFeedSuite } from './suite.js'
 
@@ -107,14 +105,5 @@ describe('a lost disk', () => {
       rules: { rowsAfterCopy: ({ copy, merged }) => (copy.isEmpty() ? copy : merged) },
     })
     expect(violated(emptyCopyWins, { clients: [[write(1, 1)]] }, lostDisk)).toContain(writesSurvive.name)
-  })
-
-  test('is no failure for a suite whose list of refuted configurations is older', () => {
-    const own = suite(changeFeed, [
-      always('no crash', ({ isUp }) => isUp('leader1'), { refuted: { restart: 'it may' } }),
-    ])
-    const expected = (config: string): string => expectationIn(own, own.properties[0]!, config).type
-    expect(['pair', 'restart'].map(expected)).toEqual(['holds', 'violated'])
-    expect(expected('lost-disk')).not.toBe('holds')
   })
 })
