@@ -30,14 +30,11 @@ test.each<[string, Suite, object]>([
   }
 })
 
-test('an unknown outcome is no expectation in an added configuration, and a pass in a declared one', () => {
+test('an unknown outcome is no expectation in an unnamed configuration, and must hold in a named one', () => {
   const level = multiLeaderSuite.properties.find(({ name }) => name === 'writes-follow-reads')!
   expect(expectationIn(multiLeaderSuite, level, 'general')).toMatchObject({ type: 'may-be-violated' })
   expect(expectationIn(multiLeaderSuite, level, 'general-ring')).toEqual({ type: 'holds' })
   const unknown = { ...level, expectation: {}, refutedBecause: () => null }
-  expect(expectationIn(multiLeaderSuite, unknown, 'general')).toEqual({ type: 'undeclared' })
-  expect(expectationIn({ ...multiLeaderSuite, copiedFrom: 'multi-leader' }, unknown, 'general')).toEqual({
-    type: 'holds',
-  })
-  expect(expectationIn(multiLeaderSuite, unknown, 'question')).toEqual({ type: 'holds' })
+  expect(expectationIn(multiLeaderSuite, unknown, { leaders: 7 })).toEqual({ type: 'undeclared' })
+  expect(expectationIn(multiLeaderSuite, unknown, 'general')).toEqual({ type: 'holds' })
 })
