@@ -19,6 +19,14 @@ const CASES_IN_EVERY_RUN = [
   'migration-uses-app-connection',
 ]
 
+/** The cases whose table has an answer that is no longer right, with the present one. */
+const CHANGED_ANSWERS: Readonly<Record<string, Pick<Case, 'exitCodes' | 'pattern'>>> = {
+  // The mistake that the warning names now makes the verdict unknown.
+  'inputs-liveness/set-compared-by-operator': { exitCodes: [2], pattern: '[Ww]arning' },
+  // The saga has no outbox, so the added crash loses an event of a stored order.
+  'inputs-judged/unforeseen-budgets': { exitCodes: [1], pattern: 'is LOST\\s.*in the crash' },
+}
+
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
 const pathOf = ({ inputs, name }: Case): string => `${inputs}/${name}`
 const isInEveryRun = ({ inputs, name }: Case): boolean =>
@@ -40,7 +48,7 @@ const missing = FOLDERS_IN_EVERY_RUN.find((inputs) => !cases.some((each) => each
 if (missing !== undefined) reportMissing(missing)
 
 for (const each of cases) {
-  const { command, exitCodes, pattern } = each
+  const { command, exitCodes, pattern } = { ...each, ...CHANGED_ANSWERS[pathOf(each)] }
   const options = { tags: isInEveryRun(each) ? [] : ['long'], timeout: LONG.testMs }
   test.concurrent(`${pathOf(each)}: ${command}`, options, async ({ expect, onTestFinished }) => {
     const cwd = copyCase(join(data, pathOf(each)), folder(onTestFinished))
