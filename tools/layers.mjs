@@ -72,7 +72,10 @@ export const LAYERS = {
     random: 'batches of random runs, guided search, and the first search over all configurations',
     scripts: 'the search for a run that follows a script',
     verdicts: 'the ledger that combines all results, inherited expectations, and vacuity',
-    analyses: 'what builds on the searches: smaller scopes, remedies, causes, mutation and the explorer',
+    bounded: 'exhaustive searches with a limit: of a configuration, of its smaller scopes, and past its deadlines',
+    vary: 'generated configurations: worlds, and those of `--vary`',
+    direct: 'runs without caches, which test that the searches saw the model as it is written',
+    analyses: 'what builds on the searches: remedies, causes, mutation and the explorer',
   },
 }
 
@@ -84,19 +87,7 @@ export const SUBLAYERS = {
   'explore/exhaustive': ['explicit', 'symbolic', 'model'],
   'explore/random': ['sample', 'guided', 'first'],
   'explore/verdicts': ['unexercised', 'inherited', 'ledger'],
-  'explore/analyses': [
-    'costs',
-    'differences',
-    'cap',
-    'bounded',
-    'advice',
-    'vary',
-    'mutation',
-    'assertions',
-    'stepper',
-    'causes',
-    'direct',
-  ],
+  'explore/analyses': ['costs', 'differences', 'cap', 'advice', 'mutation', 'assertions', 'stepper', 'causes'],
   'kernel/base': ['integers', 'secrets', 'events', 'property-kinds'],
 }
 

@@ -1,6 +1,6 @@
 /** Formats the report of `check --vary`. */
 
-import type { VariedProperty } from '../../explore/analyses/vary/index.js'
+import type { VariedProperty } from '../../explore/vary/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { uncountedFailuresOf } from '../../runner/check/index.js'
 import {

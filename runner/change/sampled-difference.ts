@@ -1,7 +1,7 @@
 /** Tells from a few random runs whether a change takes effect in a place that no search has covered. */
 
-import type { WorldResult } from '../../explore/analyses/vary/index.js'
 import { DEPTH_DEFAULT } from '../../explore/index.js'
+import type { WorldResult } from '../../explore/vary/index.js'
 import { ModelError } from '../../kernel/index.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
 import type { Target } from '../loading/targets.js'

@@ -3,7 +3,7 @@
  * and merge equal values, which is sound only for pure code. Direct runs call the user's code without those shortcuts.
  * Their report has a *doubt* for each property whose pass cannot be trusted, which the caller turns into `unknown`.
  */
-import { type DirectReport, hasOwnCode } from '../../explore/analyses/direct/index.js'
+import { type DirectReport, hasOwnCode } from '../../explore/direct/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { isUntouchedCopy } from '../loading/copies.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'

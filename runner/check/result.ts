@@ -2,7 +2,7 @@
 
 import type { Verdict } from '../../checkers/index.js'
 import type { RemedyAdvice } from '../../explore/analyses/advice/index.js'
-import type { Restriction } from '../../explore/analyses/bounded/index.js'
+import type { Restriction } from '../../explore/bounded/index.js'
 import type { ReductionDeclaration } from '../../explore/exhaustive/explicit/reduction/index.js'
 import type { CoverageReport, PropertyVerdict } from '../../explore/index.js'
 import type { Unexercised } from '../../explore/verdicts/unexercised/index.js'

@@ -3,8 +3,8 @@
  * whether a pass counts as a proof, or how much more work is done. What is only reported belongs in `target-notes.ts`.
  */
 
-import type { BoundedSearch } from '../../explore/analyses/bounded/index.js'
-import type { DirectReport } from '../../explore/analyses/direct/index.js'
+import type { BoundedSearch } from '../../explore/bounded/index.js'
+import type { DirectReport } from '../../explore/direct/index.js'
 import type { CoverageReport } from '../../explore/index.js'
 import type { Activity } from '../../explore/judging/coverage/index.js'
 import type { BudgetName } from '../../kernel/base/events/index.js'

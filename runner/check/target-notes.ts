@@ -3,7 +3,7 @@
  * `CheckState` lets a phase write notes, and leaves them out of the `assessment` on which phases base their decisions.
  */
 
-import type { IdleDeliveries, LaterSearch, ScopeProofs } from '../../explore/analyses/bounded/index.js'
+import type { DeadlineSearch, IdleDeliveries, ScopeProofs } from '../../explore/bounded/index.js'
 import type { LivenessFinding } from '../../explore/liveness/graph/index.js'
 import type { Unexercised } from '../../explore/verdicts/unexercised/index.js'
 import type { GuidedOutput } from './guided/result.js'
@@ -32,7 +32,7 @@ export interface TargetNotes {
   /** Present if the search for safety violations did not finish, and smaller scopes were tried. */
   readonly scopes?: Omit<ScopeProofs, 'facts'> & { readonly idle: IdleDeliveries | undefined }
   /** The searches past the deadlines beyond the clock's horizon. */
-  readonly laterSearches?: readonly LaterSearch[]
+  readonly laterSearches?: readonly DeadlineSearch[]
   /** The number of further streams of random values that were tried. */
   readonly otherStreams?: number
   /** The outcomes of choices that fairness forced. The report lists them among the assumptions of a liveness property. */

@@ -5,9 +5,9 @@
  */
 
 import { type Verdict, worst } from '../../checkers/index.js'
-import type { WorldSize } from '../../explore/analyses/vary/index.js'
 import { toModel } from '../../explore/exhaustive/model/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
+import type { WorldSize } from '../../explore/vary/index.js'
 import { type Ledger, type LedgerFact, type LedgerVerdict, missingToolOf } from '../../explore/verdicts/ledger/index.js'
 import type { Budgets } from '../../kernel/index.js'
 import { type AnyProperty, isLiveness } from '../../properties/index.js'

@@ -1,5 +1,6 @@
 /** Gives a verified remedy the command that checks it: the same property and faults, in the changed configuration. */
-import { diffConfig, type RemedyAdvice } from '../../explore/analyses/advice/index.js'
+import type { RemedyAdvice } from '../../explore/analyses/advice/index.js'
+import { diffConfig } from '../../explore/vary/index.js'
 import { propertiesFor } from '../../properties/index.js'
 import { commandForTarget } from '../check/wording/commands.js'
 import { applicableFaults, type FaultBudgets } from '../loading/fault-budgets.js'

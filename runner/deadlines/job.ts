@@ -1,6 +1,6 @@
 /** The job that searches past the deadlines beyond a clock's horizon, for `check` and `exhaust`. */
 
-import { type DeadlineRequest, type PastDeadlines, searchPastDeadlines } from '../../explore/analyses/bounded/index.js'
+import { type DeadlineRequest, type PastDeadlines, searchPastDeadlines } from '../../explore/bounded/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import { isSafety } from '../../kernel/base/property-kinds/index.js'
 import { isShipped, predicateOf } from '../../kernel/index.js'

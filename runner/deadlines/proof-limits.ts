@@ -1,5 +1,5 @@
 /** Derives what fixed random values and the bounds on time and timeouts kept from happening in a proof. */
-import type { LaterSearch } from '../../explore/analyses/bounded/index.js'
+import type { DeadlineSearch } from '../../explore/bounded/index.js'
 import type { SearchReport } from '../../explore/exhaustive/index.js'
 import type { DiagnosticReport } from '../../kernel/guards/index.js'
 import { addedTimersOf } from '../../kernel/internal.js'
@@ -17,7 +17,7 @@ interface Proof {
   readonly search: Pick<SearchReport, 'deadlines' | 'activity' | 'freeTimerStates' | 'diagnostics'> | undefined
   /** Those of the other work on the target, such as a liveness search. */
   readonly diagnostics?: DiagnosticReport | undefined
-  readonly laterSearches?: readonly LaterSearch[] | undefined
+  readonly laterSearches?: readonly DeadlineSearch[] | undefined
 }
 
 /** The proof reaches as far as the last search that repeats all of it. `states` is present if that is a later one. */
@@ -49,17 +49,17 @@ export function limitProof({
   return { ...(Object.keys(limits).length > 0 && { limits }), ...(later && { states: later.states }) }
 }
 
-const isSearch = (stops: LaterSearch['stops']): boolean => stops === 'every tick' || stops === 'deadlines'
+const isSearch = (stops: DeadlineSearch['stops']): boolean => stops === 'every tick' || stops === 'deadlines'
 
-const missedDeadlineOf = (searches: readonly LaterSearch[]): number | undefined =>
+const missedDeadlineOf = (searches: readonly DeadlineSearch[]): number | undefined =>
   searches.findLast(({ missedDeadline }) => missedDeadline !== undefined)?.missedDeadline
 
 /** The handler that ended the searches early, if one did. */
-const slowHandlerOf = (searches: readonly LaterSearch[]): string | undefined =>
+const slowHandlerOf = (searches: readonly DeadlineSearch[]): string | undefined =>
   searches.findLast(({ slowHandler }) => slowHandler !== undefined)?.slowHandler
 
 /** Example: `all 73 states up to tick 6`, `runs with leaps up to tick 2000000000`. Empty if no search went past the horizon. */
-export function laterStatesText(searches: readonly LaterSearch[] = []): string[] {
+export function laterStatesText(searches: readonly DeadlineSearch[] = []): string[] {
   const complete = searches.findLast(({ isComplete }) => isComplete)
   const partial = searches.findLast(({ stops, horizon }) => isSearch(stops) && horizon > (complete?.horizon ?? 0))
   const leaping = searches.findLast(({ stops }) => stops === 'random')
@@ -76,5 +76,5 @@ export function laterStatesText(searches: readonly LaterSearch[] = []): string[]
 }
 
 /** Whether a handler ran in a search past the horizon. */
-export const hasRunLater = (searches: readonly LaterSearch[] | undefined, handler: string): boolean =>
+export const hasRunLater = (searches: readonly DeadlineSearch[] | undefined, handler: string): boolean =>
   searches?.some(({ handlersNever }) => handlersNever?.includes(handler) === false) === true

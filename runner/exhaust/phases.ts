@@ -2,7 +2,7 @@
  * The phases of `exhaust`. Apart from the search itself they are those of `check`, and add to the same kind of ledger. So
  * both commands treat a script, a deadline, a failed assertion, a doubt and an inherited violation alike.
  */
-import { requestedSearchOf } from '../../explore/analyses/bounded/index.js'
+import { requestedSearchOf } from '../../explore/bounded/index.js'
 import type { SearchReport } from '../../explore/exhaustive/index.js'
 import { DEPTH_DEFAULT, PROOF_STATES, schedulerDefault } from '../../explore/index.js'
 import { factsOfSearch, runPhases } from '../../explore/verdicts/ledger/index.js'

@@ -6,7 +6,7 @@
  * does not finish, this falls back on a second search, in which all timers *share* the bound, and the report says so.
  * Every run within the shared bound is also a run of the free search, so a violation that either finds is real.
  */
-import { hasEndlessTimer } from '../../explore/analyses/bounded/index.js'
+import { hasEndlessTimer } from '../../explore/bounded/index.js'
 import { exhaustVerdictOf, type SearchReport } from '../../explore/exhaustive/index.js'
 import { PROOF_STATES } from '../../explore/index.js'
 import { System } from '../../kernel/index.js'

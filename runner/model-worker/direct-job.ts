@@ -1,5 +1,5 @@
 /** The job that makes the direct runs of a target, and repeats their calls on fresh copies of the model's files. */
-import { compareDirectRunsAndCopies, type DirectReport, type ModelCopy } from '../../explore/analyses/direct/index.js'
+import { compareDirectRunsAndCopies, type DirectReport, type ModelCopy } from '../../explore/direct/index.js'
 import { PHASE_BUDGETS } from '../check/budgets.js'
 import { type ProtocolReference, protocolIn } from '../loading/find-protocol.js'
 import { freshCopyOf } from '../loading/fresh-copy.js'

@@ -2,7 +2,7 @@
 
 import type { ContinuationRequest, ScriptFinding, ScriptResult, ScriptVerdict } from '../../explore/scripts/index.js'
 import type { DiagnosticReport } from '../../kernel/guards/index.js'
-import type { LaterTime } from '../../kernel/system/time/index.js'
+import type { ExtendedClock } from '../../kernel/system/time/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { PHASE_BUDGETS } from '../check/budgets.js'
 import type { WireTarget } from '../loading/wire-target.js'
@@ -19,7 +19,7 @@ declare module '../workers/messages.js' {
       readonly target: WireTarget
       readonly request: ContinuationRequest
       /** Present if the script leaps. */
-      readonly time?: LaterTime
+      readonly time?: ExtendedClock
     }
   }
   interface Answers {
@@ -92,7 +92,7 @@ export async function continueInPool(
   { pool, stop, wire }: ScriptContext,
   open: readonly string[],
   request: ContinuationRequest,
-  time: LaterTime | undefined,
+  time: ExtendedClock | undefined,
   onFindings: (findings: readonly ScriptFinding[]) => void,
 ): Promise<void> {
   if (open.length === 0 || stop.reason() !== undefined) return

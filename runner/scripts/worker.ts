@@ -1,6 +1,6 @@
 /** Answers the jobs of scripts. Each has a system of its own, so that it leaves no trace in the tables of other searches. */
 
-import { compareDirectRuns } from '../../explore/analyses/direct/index.js'
+import { compareDirectRuns } from '../../explore/direct/index.js'
 import { Sampler } from '../../explore/index.js'
 import { diagnose } from '../../explore/judging/coverage/index.js'
 import {

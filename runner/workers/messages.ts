@@ -1,7 +1,7 @@
 /** The messages between the runner and its workers. Every type here must survive structured cloning. */
 
 import type { RecheckBudget, RemedyAdvice } from '../../explore/analyses/advice/index.js'
-import type { BoundedSearch, IdleDeliveries, ScopeProofs } from '../../explore/analyses/bounded/index.js'
+import type { BoundedSearch, IdleDeliveries, ScopeProofs } from '../../explore/bounded/index.js'
 import type { BatchRequest, BatchResult, LassoRequest, LassoResult, StoredRun } from '../../explore/index.js'
 import type { GuidedRequest, GuidedResult, PathStep } from '../../explore/random/guided/index.js'
 import type { Budgets, ScheduledEvent } from '../../kernel/index.js'

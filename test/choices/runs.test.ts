@@ -1,7 +1,7 @@
 /** What a machine's `choose` means, and how much of it each kind of run computes. */
 import { describe, expect, test } from 'vitest'
-import { searchBounded } from '../../explore/analyses/bounded/index.js'
-import { compareDirectRuns } from '../../explore/analyses/direct/index.js'
+import { searchBounded } from '../../explore/bounded/index.js'
+import { compareDirectRuns } from '../../explore/direct/index.js'
 import { protocolChecker } from '../../explore/exhaustive/model/protocol-instance.js'
 import { Sampler } from '../../explore/index.js'
 import { guidedSearch, replayPath } from '../../explore/random/guided/index.js'

@@ -2,7 +2,7 @@
 import { Record } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import { check, exhaust, replay } from '../../api/index.js'
-import { hasEndlessTimer } from '../../explore/analyses/bounded/index.js'
+import { hasEndlessTimer } from '../../explore/bounded/index.js'
 import { type AnyProtocol, type Network, System, type ViewOf, vocabulary, vocabularyOf } from '../../kernel/index.js'
 import { addedTimersOf, noteAddedTimers } from '../../kernel/internal.js'
 import { always, catalogue, eventually, eventuallyAlways, suite } from '../../properties/index.js'

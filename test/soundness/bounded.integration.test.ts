@@ -4,7 +4,7 @@
  */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { searchBounded } from '../../explore/analyses/bounded/index.js'
+import { searchBounded } from '../../explore/bounded/index.js'
 import { AutomaticSearch } from '../../explore/exhaustive/index.js'
 import { Judge } from '../../explore/index.js'
 import { Ledger } from '../../explore/verdicts/ledger/index.js'

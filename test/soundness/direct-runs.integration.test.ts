@@ -1,6 +1,6 @@
 /** Checks make no direct runs of shipped code, so they are made here. A copy or a variant of it gets the same runs. */
 import { expect, test } from 'vitest'
-import { compareDirectRuns } from '../../explore/analyses/direct/index.js'
+import { compareDirectRuns } from '../../explore/direct/index.js'
 import { catalogue } from '../../properties/catalogue.js'
 import { propertiesFor } from '../../properties/index.js'
 import { suiteOf } from '../../properties/internal.js'

@@ -1,7 +1,7 @@
 /** Every smaller scope that a check reports is confirmed by the reference semantics. */
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { proveScopes } from '../../explore/analyses/bounded/index.js'
+import { proveScopes } from '../../explore/bounded/index.js'
 import { always } from '../../index.js'
 import type { AnyView } from '../../kernel/index.js'
 import { randomProtocols } from '../random-protocol.js'

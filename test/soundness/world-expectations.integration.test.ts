@@ -1,7 +1,7 @@
 /** The smallest forms of the worlds in which a shipped suite once blamed its own model. */
 import { describe, expect, test } from 'vitest'
-import { ScenarioSpace } from '../../explore/analyses/vary/index.js'
-import { WorldRuns } from '../../explore/analyses/vary/world-runs.js'
+import { ScenarioSpace } from '../../explore/vary/index.js'
+import { WorldRuns } from '../../explore/vary/world-runs.js'
 import { catalogue } from '../../properties/index.js'
 
 const DEPTH = 200

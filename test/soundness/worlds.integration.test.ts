@@ -3,7 +3,7 @@
  * must hold for its own model at every size.
  */
 import { describe, expect, test } from 'vitest'
-import { ScenarioSpace, WorldChecker, type WorldFailure } from '../../explore/analyses/vary/index.js'
+import { ScenarioSpace, WorldChecker, type WorldFailure } from '../../explore/vary/index.js'
 import type { ViewOf } from '../../kernel/index.js'
 import type { quorumStore } from '../../models/quorum-store/index.js'
 import { type AnyProperty, always, catalogue, type Suite } from '../../properties/index.js'

@@ -6,7 +6,7 @@ import { codeOf, isTest, placeOf, type Source } from './source.js'
 export const FAULT_LISTS: Readonly<Record<string, readonly [count: number, reason: string]>> = {
   'kernel/base/scheduled-event.ts': [3, 'the compiler compares this public type with the table'],
   'kernel/protocol/protocol.ts': [1, 'observers see every event as one of these types'],
-  'explore/analyses/bounded/restrictions.ts': [1, 'any other fault is tried earlier'],
+  'explore/bounded/restrictions.ts': [1, 'any other fault is tried earlier'],
   'explore/analyses/mutation/neighbours.ts': [3, 'selects the configurations to suggest'],
   'explore/engine/cluster/stimuli.ts': [1, 'the encoding of the engine, which is compared with the reference'],
   'explore/exhaustive/symbolic/node-steps.ts': [1, 'any other event throws KernelBug'],

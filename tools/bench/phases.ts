@@ -1,6 +1,6 @@
 /** Measures the bugs that each phase of `check` finds per CPU second, within the limits of each round. Nothing is shrunk. */
 
-import { searchBounded } from '../../explore/analyses/bounded/index.js'
+import { searchBounded } from '../../explore/bounded/index.js'
 import { DEPTH_DEFAULT, Sampler } from '../../explore/index.js'
 import { isLiveness } from '../../kernel/base/property-kinds/index.js'
 import { catalogue, suite } from '../../properties/index.js'

@@ -1,7 +1,7 @@
 /** Counts the seeds with which `check` finds the bug in a model file, by default and with `--thorough`. */
 
 import { basename, dirname } from 'node:path'
-import { searchBounded } from '../../explore/analyses/bounded/index.js'
+import { searchBounded } from '../../explore/bounded/index.js'
 import { Sampler } from '../../explore/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { checkPlan } from '../../runner/check/index.js'

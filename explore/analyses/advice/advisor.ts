@@ -5,23 +5,10 @@ import type { AnyProperty } from '../../../properties/index.js'
 import { expectationIn, requiredOutcome } from '../../../properties/internal.js'
 import { isInheritedByChangedCode, originalOfCopy } from '../../../properties/kinds/origin/index.js'
 import type { Trace } from '../../../traces/index.js'
+import { listRemedies } from '../../vary/config-patches.js'
 import type { Rechecker } from './recheck.js'
 import type { RejectedRemedy, RemedyAdvice, VerifiedRemedy } from './result.js'
-import { diffConfig } from './scenario.js'
 import { formatFix, formatRejections } from './text.js'
-
-/** Returns the declared remedies that would change the configuration, without duplicates. */
-export function listRemedies({ name, remedies = [] }: AnyProperty, config: object): object[] {
-  const declared: unknown = typeof remedies === 'function' ? remedies(config as never) : remedies
-  const isPatch = (each: unknown): each is object => typeof each === 'object' && each !== null && !Array.isArray(each)
-  if (!Array.isArray(declared) || !declared.every(isPatch))
-    throw new TypeError(
-      `expected the remedies of '${name}' to be a list of configuration patches, got ${JSON.stringify(declared)}`,
-    )
-  const byEffect = new Map(declared.map((remedy) => [JSON.stringify(diffConfig(config, remedy)), remedy]))
-  byEffect.delete('{}')
-  return [...byEffect.values()]
-}
 
 export const uncheckedAdvice = (reason: string): RemedyAdvice => ({
   status: 'unknown',

@@ -4,16 +4,17 @@
  */
 import { isLiveness, isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyView, ModelError, System, type SystemOptions, toJson } from '../../../kernel/index.js'
-import { laterTimeOf } from '../../../kernel/system/time/index.js'
+import { extendedClockOf } from '../../../kernel/system/time/index.js'
 import { type AnyProperty, propertiesFor, type Suite, sometimes } from '../../../properties/index.js'
 import { type Expectation, expectationIn, nameOfConfig, requiredOutcome } from '../../../properties/internal.js'
 import { lastTickOf, propertyTitle, systemOf, type Trace } from '../../../traces/index.js'
+import { searchPastDeadlines } from '../../bounded/index.js'
 import type { PropertyVerdict } from '../../judging/results.js'
+import { diffConfig, isSameValue } from '../../vary/config-patches.js'
 import { DEPTH_DEFAULT } from '../../walks/schedules.js'
-import { searchPastDeadlines } from '../bounded/index.js'
 import { DEFAULT_RECHECK, type RecheckBudget } from './effort.js'
 import type { ConfigPatch, RecheckBound, RejectedRemedy, RemedyRejection, VerifiedRemedy } from './result.js'
-import { diffConfig, findScenarioChange, isSameValue } from './scenario.js'
+import { findScenarioChange } from './scenario.js'
 import { TRIAL_BATCH_RUNS, Trial } from './trial.js'
 
 export interface FailingScenario extends SystemOptions {
@@ -216,7 +217,7 @@ export class Rechecker {
   #trial(given: FailingScenario, trace: Trace): Trial {
     const { origin, steps, stream } = trace
     const scenario = { ...given, stream }
-    const time = laterTimeOf(steps.map(({ event }) => event))
+    const time = extendedClockOf(steps.map(({ event }) => event))
     const isPlain = time.leaps.length === 0 && time.lastTick <= (this.#system.cluster.declaredHorizon ?? 0)
     const system = isPlain || isLiveness(trace.property) ? scenario : { ...scenario, ...time }
     const seed = origin.seed ?? 1

@@ -1,16 +1,8 @@
 /** Compares a patched configuration with the failing one. A remedy must keep the scenario: the clients and the faults. */
 import { BUDGETS, canonicalText, type System, toJson } from '../../../kernel/index.js'
-import type { ConfigPatch } from './result.js'
+import { isSameValue } from '../../vary/config-patches.js'
 
 type Cluster = System['cluster']
-
-export const isSameValue = (a: unknown, b: unknown): boolean =>
-  canonicalText(toJson(a ?? null)) === canonicalText(toJson(b ?? null))
-
-export function diffConfig(before: object, after: object): ConfigPatch {
-  const changed = Object.entries(after).filter(([field, value]) => !isSameValue(Reflect.get(before, field), value))
-  return Object.fromEntries(changed.map(([field, value]) => [field, toJson(value ?? null)]))
-}
 
 /** Names the part of the scenario that differs, if any. More timeouts or clock ticks only add behaviours, and are allowed. */
 export function findScenarioChange(before: Cluster, after: Cluster): string | undefined {

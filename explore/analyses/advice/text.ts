@@ -4,8 +4,8 @@ import { formatSettings, type Json, toJson } from '../../../kernel/index.js'
 import type { Suite } from '../../../properties/index.js'
 import { findTitle } from '../../../traces/index.js'
 import { count } from '../../../traces/render/index.js'
+import { diffConfig } from '../../vary/config-patches.js'
 import type { ConfigPatch, RecheckBound, RejectedRemedy, VerifiedRemedy } from './result.js'
-import { diffConfig } from './scenario.js'
 
 export function formatFix(
   suite: Suite,

@@ -6,7 +6,7 @@ import { mixedProtocol } from '../../../test/soundness/differential/mixed-protoc
 import { type AnyProtocol, type Clock, describe, EVENT, kindOf, Run, type State, System } from '../../index.js'
 import { tickEvent, ticksOf } from '../events.js'
 import { resolveEvent } from '../labels.js'
-import { laterTimeOf, TIME_MAX, tickOf } from './leaps.js'
+import { extendedClockOf, TIME_MAX, tickOf } from './leaps.js'
 
 const HORIZON = 5
 
@@ -53,7 +53,7 @@ test.each([0, -1, 1.5, Number.NaN])('a leap of %d ticks is no step', (by) => {
 })
 
 test('the timetable of a schedule has each leap at its time', () => {
-  expect(laterTimeOf([tickOf(1), tickOf(60), { type: 'heal' }, tickOf(1), tickOf(5)])).toEqual({
+  expect(extendedClockOf([tickOf(1), tickOf(60), { type: 'heal' }, tickOf(1), tickOf(5)])).toEqual({
     lastTick: 67,
     leaps: [
       [1, 60],

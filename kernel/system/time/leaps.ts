@@ -13,7 +13,7 @@ export const TIME_MAX = 2_000_000_000
 export type Timetable = readonly (readonly [from: number, ticks: number])[]
 
 /** The options of a system whose clock goes beyond the declared horizon. */
-export interface LaterTime {
+export interface ExtendedClock {
   readonly lastTick: number
   readonly leaps?: Timetable
 }
@@ -27,7 +27,7 @@ export const hasLeap = ({ choices }: { readonly choices: readonly { readonly eve
   choices.some(({ event }) => kindOf(event) === EVENT.tick && ticksOf(event) > 1)
 
 /** The time at which these events end, and the leaps among them. */
-export function laterTimeOf(events: readonly ScheduledEvent[]): Required<LaterTime> {
+export function extendedClockOf(events: readonly ScheduledEvent[]): Required<ExtendedClock> {
   const leaps: [number, number][] = []
   let lastTick = 0
   for (const ticks of events.map(ticksIn)) {

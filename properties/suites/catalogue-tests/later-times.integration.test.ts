@@ -3,8 +3,8 @@
  * search each variant and copy, and would blame those for a violation that their base has too.
  */
 import { expect, test } from 'vitest'
-import { LaterSearcher } from '../../../explore/analyses/bounded/later-searcher.js'
-import { searchPastDeadlines } from '../../../explore/analyses/bounded/past-deadlines.js'
+import { DeadlineSearcher } from '../../../explore/bounded/deadline-searcher.js'
+import { searchPastDeadlines } from '../../../explore/bounded/past-deadlines.js'
 import { isSafety } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, ModelError, System } from '../../../kernel/index.js'
 import { oneIn, splitCases } from '../../../test/long-cases.js'
@@ -52,7 +52,7 @@ splitCases(
       'the neighbours of $config keep the promises of $name at later times',
       ({ suite, config: name }) => {
         for (const config of neighboursOf(suite, name)) {
-          const searcher = new LaterSearcher(suite.protocol, { config }, OPTIONS)
+          const searcher = new DeadlineSearcher(suite.protocol, { config }, OPTIONS)
           const { violations } = searcher.leap(16, promisedIn(suite, config), 2_000)
           const late = violations.filter(({ trace }) => trace.steps.at(-1)!.time! > searcher.declared)
           expect

@@ -1,7 +1,7 @@
 /** Applies the shipped remedies to every violation that the catalogue expects in a named configuration. */
 import { describe, expect, test } from 'vitest'
-import { listRemedies } from '../../../explore/analyses/advice/advisor.js'
 import { advise, DEFAULT_RECHECK, Rechecker, type RemedyAdvice } from '../../../explore/analyses/advice/index.js'
+import { listRemedies } from '../../../explore/vary/config-patches.js'
 import { oneIn, splitCases } from '../../../test/long-cases.js'
 import { findCounterexample } from '../../../test/remedies.js'
 import { isThorough } from '../../../test/thorough.js'

@@ -1,13 +1,13 @@
 /** The catalogue's models and expectations must also be right in generated scenarios. */
 import { expect, test } from 'vitest'
+import { Sampler } from '../../../explore/index.js'
 import {
   hasFailed,
   isUnexpected,
   ScenarioChecker,
   ScenarioSpace,
   summariseScenarios,
-} from '../../../explore/analyses/vary/index.js'
-import { Sampler } from '../../../explore/index.js'
+} from '../../../explore/vary/index.js'
 import { oneIn, splitCases } from '../../../test/long-cases.js'
 import { isThorough } from '../../../test/thorough.js'
 import { catalogue } from '../../catalogue.js'

@@ -8,7 +8,7 @@
  * decide how many more steps they deserve. `addDirectDoubts` then adds the doubts to the ledger, together with those of
  * the guards, such as a misspelt string in a predicate.
  */
-import type { DirectReport } from '../../../explore/analyses/direct/index.js'
+import type { DirectReport } from '../../../explore/direct/index.js'
 import type { LedgerFact } from '../../../explore/verdicts/ledger/index.js'
 import { standingSuspicions } from '../../../kernel/guards/index.js'
 import { PHASE_BUDGETS } from '../budgets.js'

@@ -13,7 +13,7 @@
  * tested.
  */
 
-import type { RequestedSearch } from '../../../explore/analyses/bounded/index.js'
+import type { RequestedSearch } from '../../../explore/bounded/index.js'
 import { describeLimit, exhaustVerdictOf } from '../../../explore/exhaustive/index.js'
 import { factsOfSearch, type Gap, type LedgerFact } from '../../../explore/verdicts/ledger/index.js'
 import type { AnyProperty } from '../../../properties/index.js'

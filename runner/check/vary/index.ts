@@ -1,6 +1,6 @@
 /**
  * `check --vary`: checks a protocol in generated scenarios, that is, with configurations, workloads and fault budgets
- * that its author did not list. `explore/analyses/vary/` generates and checks each one; this folder is the command
+ * that its author did not list. `explore/vary/` generates and checks each one; this folder is the command
  * around that.
  */
 export { scenarioCommand, scenarioFlags, varyJson } from './json.js'

@@ -3,8 +3,8 @@
  * that reproduce a failing scenario in an ordinary check, which the text report prints as a command.
  */
 
-import { isUnexpected } from '../../../explore/analyses/vary/index.js'
 import { DEPTH_DEFAULT, schedulerDefault } from '../../../explore/index.js'
+import { isUnexpected } from '../../../explore/vary/index.js'
 import { textOrJson } from '../../../kernel/base/index.js'
 import { currentEnvironment } from '../../platform/environment.js'
 import { shellCommand } from '../../platform/shell-command.js'

@@ -3,7 +3,7 @@
  * gives with `--config` or `--faults` is *pinned*: every generated scenario keeps it.
  */
 
-import type { ScenarioPins } from '../../../explore/analyses/vary/index.js'
+import type { ScenarioPins } from '../../../explore/vary/index.js'
 import { isScript } from '../../../kernel/base/property-kinds/index.js'
 import { settingsToFields } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'

@@ -1,5 +1,5 @@
 /** The part of the public result of `check` that describes the generated scenarios of `--vary`. `json.ts` builds it. */
-import type { ScenarioSummary } from '../../../explore/analyses/vary/index.js'
+import type { ScenarioSummary } from '../../../explore/vary/index.js'
 import type { Json } from '../../../kernel/index.js'
 import type { ChangeEffect } from '../../change/result.js'
 import type { RaisedBoundsOutput, WorldsOutput } from '../result.js'

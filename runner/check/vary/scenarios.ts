@@ -11,7 +11,7 @@ import {
   type ScenarioSummary,
   type ShrunkScenario,
   summariseScenarios,
-} from '../../../explore/analyses/vary/index.js'
+} from '../../../explore/vary/index.js'
 import { baseOfProperty, isInheritedByChangedCode } from '../../../properties/kinds/origin/index.js'
 import type { EffectWatch } from '../../change/index.js'
 import type { ChangeEffect } from '../../change/result.js'

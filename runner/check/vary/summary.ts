@@ -2,7 +2,7 @@
  * Reduces the outcomes of `check --vary` to the summary from which the headline and the exit code come. Scenarios get
  * only random runs, so no pass counts as a proof, and liveness properties are reported as left out.
  */
-import { isUnexpected } from '../../../explore/analyses/vary/index.js'
+import { isUnexpected } from '../../../explore/vary/index.js'
 import { isLiveness } from '../../../properties/index.js'
 import { UsageError } from '../../platform/errors.js'
 import type { RunSummary } from '../../summary/index.js'

@@ -1,5 +1,5 @@
 /** Sentences on generated scenarios, shared by the command line and the Vitest adapter. */
-import type { ScenarioSummary } from '../../../explore/analyses/vary/index.js'
+import type { ScenarioSummary } from '../../../explore/vary/index.js'
 import { formatWarning } from '../../../kernel/guards/index.js'
 import { count, withCommas } from '../../../traces/render/index.js'
 import type { ScenarioFailure } from './scenarios.js'

@@ -4,6 +4,7 @@
  * generated here.
  */
 
+import { schedulerNamed } from '../../../explore/index.js'
 import {
   ScenarioChecker,
   type ScenarioPins,
@@ -11,8 +12,7 @@ import {
   type ScenarioResult,
   ScenarioSpace,
   type ShrunkScenario,
-} from '../../../explore/analyses/vary/index.js'
-import { schedulerNamed } from '../../../explore/index.js'
+} from '../../../explore/vary/index.js'
 import { loadWireTarget, type WireTarget } from '../../loading/wire-target.js'
 
 interface ScenarioJob {

@@ -4,7 +4,7 @@
  * says nothing about the whole configuration, so the text must say exactly which faults and properties it covers.
  */
 
-import type { ProvedScope, ScopeSearch } from '../../../explore/analyses/bounded/index.js'
+import type { ProvedScope, ScopeSearch } from '../../../explore/bounded/index.js'
 import {
   BUDGETS,
   type BudgetName,

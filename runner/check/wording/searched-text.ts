@@ -4,7 +4,7 @@
  * here too.
  */
 
-import type { RequestedSearch, RestrictedSearch } from '../../../explore/analyses/bounded/index.js'
+import type { RequestedSearch, RestrictedSearch } from '../../../explore/bounded/index.js'
 import { relianceText } from '../../../explore/exhaustive/explicit/reduction/index.js'
 import { toModel } from '../../../explore/exhaustive/model/index.js'
 import { isLiveness, isSafety, isScript } from '../../../kernel/base/property-kinds/index.js'

@@ -3,7 +3,7 @@
  * handed to an ordinary check, which produces the counterexample. Results are consumed in the order of the worlds, and the limits
  * are counts, so the outcome is the same for any number of workers.
  */
-import type { WorldFailure, WorldResult, WorldSize } from '../../../explore/analyses/vary/index.js'
+import type { WorldFailure, WorldResult, WorldSize } from '../../../explore/vary/index.js'
 import { isLiveness, isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, ModelError } from '../../../kernel/index.js'
 import { buildCluster } from '../../../kernel/system/index.js'

@@ -11,7 +11,7 @@ import {
   type WorldFailure,
   type WorldRequest,
   type WorldResult,
-} from '../../../explore/analyses/vary/index.js'
+} from '../../../explore/vary/index.js'
 import type { Suite } from '../../../properties/index.js'
 import { loadWireTarget, type WireTarget } from '../../loading/wire-target.js'
 import { WorkerLost } from '../../workers/executor.js'

@@ -1,5 +1,5 @@
 /** Executes a shard's parts of a check with the ordinary runner. Saved failures are replayed, but not updated. */
-import { hasFailed } from '../../../explore/analyses/vary/index.js'
+import { hasFailed } from '../../../explore/vary/index.js'
 import type { Trace } from '../../../traces/index.js'
 import type { ShardFindings } from '../../check/options.js'
 import { shardFindingsOf } from '../../check/phases/shards.js'

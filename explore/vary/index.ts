@@ -1,0 +1,21 @@
+/** Generated scenarios: fast-check varies the configuration, the workload and the fault budgets of a suite. */
+export {
+  hasFailed,
+  isUnexpected,
+  ScenarioChecker,
+  type ScenarioRequest,
+  type ScenarioResult,
+  type ShrunkScenario,
+} from './check.js'
+export { diffConfig } from './config-patches.js'
+export type { ShrunkWorld, WorldFailure } from './shrink-world.js'
+export { type ScenarioPins, ScenarioSpace } from './space.js'
+export { type ScenarioSummary, summariseScenarios, type VariedProperty } from './tally.js'
+export {
+  failsToo,
+  type SharedFailure,
+  WorldChecker,
+  type WorldRequest,
+  type WorldResult,
+  type WorldSize,
+} from './worlds.js'

@@ -1,0 +1,155 @@
+/**
+ * Checks one generated world with a few long runs, and shrinks one that fails. Only the safety properties that must hold in
+ * the world are judged, so no expectation has to be compared with a base.
+ */
+import * as fc from 'fast-check'
+import { BUDGETS, isBound, RECOVERIES } from '../../kernel/base/events/index.js'
+import { withDefaultSettings } from '../../kernel/base/index.js'
+import { type AnyProtocol, catchModelError, ModelError } from '../../kernel/index.js'
+import type { Cluster } from '../../kernel/system/index.js'
+import type { AnyProperty } from '../../properties/index.js'
+import type { Trace } from '../../traces/index.js'
+import { reproduceRun } from '../following/reproduce.js'
+import { storedRunOfTrace } from '../following/stored-run.js'
+import { FAST_CHECK_SETTINGS } from '../random/sample/fast-check-settings.js'
+import { failureIn, type ShrunkWorld, shrinkWorld, type WorldFailure } from './shrink-world.js'
+import { smallerWorlds } from './smaller-worlds.js'
+import type { ScenarioSpace } from './space.js'
+import { stretch } from './stretch.js'
+import { WorldRuns } from './world-runs.js'
+
+type Config = Readonly<Record<string, unknown>>
+
+/** Identifies a world and its runs. The result depends on nothing else. */
+export interface WorldRequest {
+  readonly seed: number
+  /** The number of the world under the seed, from 0. */
+  readonly index: number
+  readonly depth: number
+}
+
+export interface WorldSize {
+  readonly nodes: number
+  readonly operations: number
+  /** The largest budget of one kind of fault. */
+  readonly faults: number
+}
+
+export interface WorldResult {
+  /** At least 1, so that a search ends even if no world can be judged. */
+  readonly work: number
+  /** Absent if the world got no runs: it is a named configuration, or no property must hold in it. */
+  readonly size?: WorldSize
+  readonly failure?: WorldFailure
+}
+
+/**
+ * Limits in the units of `WorldRuns.work`. Many worlds with few runs find more than the reverse, because a bug of size shows
+ * in most runs of a world that is large enough.
+ */
+const WORK = {
+  world: 300,
+  /** The cost of generating a world and building its system. */
+  setup: 30,
+  /** The runs that look for the same failure in a base. */
+  base: 5_000,
+}
+
+const FAULTS = BUDGETS.filter((name) => !isBound(name) && !(RECOVERIES as readonly string[]).includes(name))
+
+const sizeOf = ({ nodes, clients, budgets }: Cluster): WorldSize => ({
+  nodes: nodes.length,
+  operations: clients.flat().length,
+  faults: Math.max(0, ...FAULTS.map((name) => budgets[name]).filter(Number.isFinite)),
+})
+
+const runSeed = ({ seed, index }: WorldRequest): number => (seed + index) | 0
+
+/** The worlds that take the turn of one number (see `stretch.ts`), as a fast-check arbitrary of whole configurations. */
+class Worlds extends fc.Arbitrary<Config> {
+  constructor(
+    private readonly space: ScenarioSpace,
+    private readonly index: number,
+  ) {
+    super()
+  }
+
+  generate(random: fc.Random): fc.Value<Config> {
+    return new fc.Value(stretch(this.space, this.index, random), undefined)
+  }
+
+  canShrinkWithoutContext(_: unknown): _ is Config {
+    return true
+  }
+
+  shrink(config: Config): fc.Stream<fc.Value<Config>> {
+    return new fc.Stream(smallerWorlds(this.space, config)).map((smaller) => new fc.Value(smaller, undefined))
+  }
+}
+
+/** A failure that another protocol may have too. */
+export interface SharedFailure extends Omit<WorldFailure, 'property'> {
+  readonly depth: number
+  readonly faults?: Readonly<Record<string, number>> | undefined
+  /** The counterexample, if there is one yet. Random runs would seldom repeat one that a search found. */
+  readonly trace?: Trace | undefined
+}
+
+/**
+ * Whether another protocol, such as the base of a variant, has the failure too. `property` is its version of the violated one, and
+ * is absent if the failure is an error.
+ */
+export function failsToo(
+  protocol: AnyProtocol,
+  property: AnyProperty | undefined,
+  { config, faults, seed, path, depth, trace }: SharedFailure,
+): boolean {
+  const runs = catchModelError(() => new WorldRuns(protocol, property ? [property] : [], config, depth, faults))
+  if (runs instanceof ModelError) return false
+  const { system, judge } = runs.sampler
+  if (trace && property && reproduceRun(storedRunOfTrace(trace, system), property, judge).type === 'reproduced')
+    return true
+  const found = runs.runAt(seed, path) ?? runs.sample(seed, runs.work + WORK.base)
+  return found !== undefined && found.property === property
+}
+
+export class WorldChecker {
+  constructor(private readonly space: ScenarioSpace) {}
+
+  check(request: WorldRequest): WorldResult {
+    const config = this.space.abbreviate(this.#generate(request))
+    // A violation of the contract says more than that of a lemma.
+    const properties = this.#promisesIn(config).toSorted((a, b) => Number(a.lemma ?? false) - Number(b.lemma ?? false))
+    const runs = typeof config === 'string' ? undefined : this.#runsIn(config, properties, request)
+    if (runs === undefined) return { work: WORK.setup }
+    const found = runs.sample(runSeed(request), WORK.world)
+    const result = { work: WORK.setup + runs.work, size: sizeOf(runs.sampler.system.cluster) }
+    return found === undefined ? result : { ...result, failure: failureIn(config, runSeed(request), found) }
+  }
+
+  shrink(request: WorldRequest, failure: WorldFailure, shouldStop = (): boolean => false): ShrunkWorld {
+    const worlds = new Worlds(this.space, request.index)
+    const isFailed = ({ name }: AnyProperty): boolean => (failure.property ?? name) === name
+    return shrinkWorld(this.#generate(request), failure, {
+      smallerThan: (config) => [...worlds.shrink(config)].map(({ value }) => value),
+      abbreviate: (config) => this.space.abbreviate(config),
+      runsIn: (config) => this.#runsIn(config, this.#promisesIn(config).filter(isFailed), request),
+      shouldStop,
+    })
+  }
+
+  #generate({ seed, index }: WorldRequest): Config {
+    const parameters = { seed, path: String(index), numRuns: 1, unbiased: true }
+    return withDefaultSettings(FAST_CHECK_SETTINGS, () => fc.sample(new Worlds(this.space, index), parameters))[0]!
+  }
+
+  #promisesIn(config: string | object): AnyProperty[] {
+    return typeof this.space.build({ config }) === 'string' ? [] : this.space.promisesIn(config)
+  }
+
+  #runsIn(config: string | object, properties: readonly AnyProperty[], { depth }: WorldRequest): WorldRuns | undefined {
+    if (properties.length === 0) return undefined
+    const runs = catchModelError(() => new WorldRuns(this.space.protocol, properties, config, depth))
+    return runs instanceof ModelError ? undefined : runs
+  }
+}
