@@ -1,7 +1,7 @@
 /** The strategies of guided search: where a rollout starts, how it is scheduled, and which further states are saved. */
 import { modelKind, type State, type System } from '../../../kernel/index.js'
 import { clientWord } from '../../../kernel/system/index.js'
-import { type RandomSource, schedulerDefault } from '../../walks/schedulers/index.js'
+import { type RandomSource, rolloutScheduler } from '../../walks/schedulers/index.js'
 import type { Policy } from '../../walks/schedulers/scheduler.js'
 import { burst } from './burst.js'
 import { ConflictCorpus } from './conflict-corpus.js'
@@ -68,7 +68,7 @@ class BurstStrategy implements GuidedStrategy {
   nextRollout(isLong: boolean): Rollout {
     const { corpus, random, depthMax } = this.context
     const start = restored(corpus.select(random), this.context.system())
-    const scheduler = !isLong && random.nextInt(1, 100) <= BURST_PERCENT ? burst : schedulerDefault
+    const scheduler = !isLong && random.nextInt(1, 100) <= BURST_PERCENT ? burst : rolloutScheduler
     const end = isLong ? depthMax : Math.min(depthMax, start.depth + ROLLOUT_STEPS)
     return { start, end, policy: scheduler.begin(this.context.system(), random, Math.max(1, end - start.depth)) }
   }
@@ -127,7 +127,7 @@ class PhaseStrategy implements GuidedStrategy {
     const policy =
       !isLong && (isUnderAnomaly || random.nextInt(1, 100) <= PHASE_PERCENT)
         ? new PhasePolicy(system, random, lookAhead)
-        : schedulerDefault.begin(system, random, Math.max(1, end - start.depth))
+        : rolloutScheduler.begin(system, random, Math.max(1, end - start.depth))
     const rollout = (isUnderAnomaly && !isLong ? this.#vary(start, policy) : undefined) ?? { start, end, policy }
     this.#relations.beginRollout(rollout.start, isUnderAnomaly)
     return rollout
@@ -211,7 +211,7 @@ class ConflictStrategy implements GuidedStrategy {
     }
     const end = isLong || selected === undefined ? depthMax : Math.min(depthMax, start.depth + CONFLICT_ROLLOUT_STEPS)
     const policy = isLong
-      ? schedulerDefault.begin(system, random, Math.max(1, end - start.depth))
+      ? rolloutScheduler.begin(system, random, Math.max(1, end - start.depth))
       : random.nextInt(1, 100) <= ISOLATION_PERCENT[selected ? 'saved' : 'fresh']
         ? new IsolationPolicy(system, random)
         : new PhasePolicy(system, random, lookAhead)
