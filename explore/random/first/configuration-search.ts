@@ -11,7 +11,7 @@ import { type AnyProtocol, type Run, type State, System, type SystemOptions } fr
 import type { AnyProperty } from '../../../properties/index.js'
 import { Judge } from '../../judging/judge.js'
 import { findStalls } from '../../liveness/progress/index.js'
-import { type RandomSource, schedulerDefault } from '../../walks/schedulers/index.js'
+import { type RandomSource, rolloutScheduler } from '../../walks/schedulers/index.js'
 import type { Policy } from '../../walks/schedulers/scheduler.js'
 import { Corpus, type SavedState } from '../guided/corpus.js'
 import { Features } from '../guided/features.js'
@@ -167,7 +167,7 @@ export class ConfigurationSearch {
     let saved = this.#begin(this.#startOf(isLong))
     let end = isLong ? depthMax : Math.min(depthMax, saved.depth + ROLLOUT_STEPS)
     const policy: Policy = isLong
-      ? schedulerDefault.begin(this.system, random, Math.max(1, end - saved.depth))
+      ? rolloutScheduler.begin(this.system, random, Math.max(1, end - saved.depth))
       : new PhasePolicy(this.system, random, (state, event) => this.#lookAhead(state, event))
     const draw = (count: number): number => (count > 1 ? random.nextInt(0, count - 1) : 0)
     while (saved.depth < end && !this.hasViolations) {
