@@ -8,7 +8,7 @@ const CHECK = 'check two-phase-commit --runs 600 --json'
 test('each scheduler produces different runs, the same for any number of workers, and is named in the report', {
   tags: ['long'],
 }, async () => {
-  const names = ['uniform', 'pct2', 'pct3', 'pos', 'swarm', 'late', 'portfolio']
+  const names = ['uniform', 'pct2', 'pct3', 'pos', 'swarm', 'late', 'delays', 'portfolio']
   const taken = async (args: string) => {
     const { scheduler, steps, properties, coverage } = targetOf(await quickly(`${CHECK} ${args}`))
     return { scheduler, steps, properties, coverage }
