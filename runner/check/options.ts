@@ -70,10 +70,10 @@ export const SAMPLING_OPTIONS = inGroup('Effort', {
       see: 'searching/guided.md#strategies',
     },
   ),
-  /** How the next event is chosen: `uniform`, `pct2`, `pct3`, `pos`, `swarm`, `late` or `portfolio` (the default). */
+  /** How the next event is chosen: `uniform`, `pct2`, `pct3`, `pos`, `swarm`, `late`, `delays` or `portfolio` (the default). */
   scheduler: option(
     text,
-    'how the next event is chosen: uniform, pct2, pct3, pos, swarm, late or portfolio (the default)',
+    'how the next event is chosen: uniform, pct2, pct3, pos, swarm, late, delays or portfolio (the default)',
   ),
 })
 

@@ -1,5 +1,5 @@
 /**
- * Random runs that hold back one type of message, for bugs that need a long delay.
+ * Random runs that hold back some messages, for bugs that need a long delay. `locateRun` chooses their scheduler.
  *
  * It reads how many ordinary runs were made and whether they had messages, and makes a fixed share of that number. It
  * adds witnesses and errors to the ledger, but no `sampled` fact, so a pass never rests on these runs. It adds the
