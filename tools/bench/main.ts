@@ -36,6 +36,7 @@ import { benchSymbolic } from './symbolic.js'
 import { formatCount, table } from './text.js'
 import { benchThreads } from './threads.js'
 import { benchVersus, VERSUS_USAGE } from './versus.js'
+import { benchWaiting } from './waiting.js'
 
 process.stdout.write(`${machine()}\n`)
 
@@ -135,6 +136,7 @@ else if (what === 'guided')
   benchGuided(only, pattern === undefined ? undefined : Number(pattern), runs === undefined ? undefined : Number(runs))
 else if (what === 'first-bug') benchFirstBug(process.argv.slice(3))
 else if (what === 'seeds') await benchSeeds(process.argv.slice(3))
+else if (what === 'waiting') await benchWaiting()
 else if (what === 'shrinking') printShrinking(only)
 else if (what === 'simulation') benchSimulation()
 else if (what === 'simulation-memory') benchSimulationMemory(Number(only ?? 600))
@@ -162,7 +164,7 @@ else if (what === 'versus') await benchVersus(only, pattern)
 else if (what === 'peers') await import('./peers/main.js')
 else {
   process.stderr.write(
-    `expected speed, long [seconds], audit, phases [costs [pattern]|findings [pattern] [seeds] [command]], steps, symbolic [protocol], simulation, simulation-memory [seconds], histories, isolation [anomalies|weak|logs|levels|phantoms|file], pages [once], sizes, playground, replicated, peers [peer …] [small|full|long], random, naive, threads, ${IMPLEMENTATION_USAGE}, ${SERVERS_USAGE}, ${RECORD_USAGE}, ${PROVABLE_USAGE}, ${SPARK_USAGE}, ${VERSUS_USAGE}, ${SEEDS_USAGE}, ${FIRST_BUG_USAGE}, bugs [bug], guided [pattern] [seeds] [steps], detection [bug] or shrinking [bug], got ${what}\n`,
+    `expected speed, long [seconds], audit, phases [costs [pattern]|findings [pattern] [seeds] [command]], steps, symbolic [protocol], simulation, simulation-memory [seconds], histories, isolation [anomalies|weak|logs|levels|phantoms|file], pages [once], sizes, playground, replicated, peers [peer …] [small|full|long], random, naive, threads, waiting, ${IMPLEMENTATION_USAGE}, ${SERVERS_USAGE}, ${RECORD_USAGE}, ${PROVABLE_USAGE}, ${SPARK_USAGE}, ${VERSUS_USAGE}, ${SEEDS_USAGE}, ${FIRST_BUG_USAGE}, bugs [bug], guided [pattern] [seeds] [steps], detection [bug] or shrinking [bug], got ${what}\n`,
   )
   process.exitCode = 254
 }
