@@ -14,7 +14,7 @@ import { renderProtocolTrace } from './index.js'
 /** The defaults of `faultline check`. */
 const SEED = 1
 const DEPTH = 200
-const RUNS = 1_000
+const RUNS = 2_000
 
 /** Returns the counterexample from the first run that violates the property. */
 function found(protocol: string, variant: string | null, config: string, property: string): Trace {
