@@ -66,7 +66,7 @@ export const multiWriterDescriptions: Descriptions = {
       leader:
         'Acknowledges a write at once, stores it in `rows`, and sends it to its neighbours. `applied` counts the ' +
         'changes that it has from each leader, and `waiting` holds those whose dependencies are missing. Concurrent ' +
-        'writes are resolved by timestamp, or kept as siblings.',
+        'writes are resolved by timestamp, or kept as siblings. After a restart, it can send its `log` again.',
     },
     rules: {
       isLater: 'which of two revisions wins under last-write-wins',
@@ -78,8 +78,8 @@ export const multiWriterDescriptions: Descriptions = {
       'Under `last-write-wins` the clock picks the winner, and the loser is dropped. CouchDB picks by revision, and ' +
       'keeps the loser as a conflict, which a plain read does not show.',
     leftOut:
-      'followers within a region, deletion, schemas, multi-row transactions; catch-up from the log after a restart ' +
-      '(messages wait for the leader instead).',
+      'followers within a region, deletion, schemas, multi-row transactions; positions in the log (a leader that ' +
+      'restarts sends all of it again, and messages to that leader wait for it).',
   },
   'change-feed': {
     roles: {

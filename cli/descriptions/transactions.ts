@@ -125,6 +125,9 @@ export const transactionsDescriptions: Descriptions = {
       logistics: 'Looks for a delivery partner, and records `deliveries`. It is the last step that can fail.',
       notification: 'Records in `told` what the customer has heard.',
       kafka: 'Receives the events to which no service subscribes.',
+      topic:
+        'With `topics`, each publisher has one. It passes every event on to its subscribers, and acknowledges it to ' +
+        'the relay, which only then deletes the row.',
     },
     leftOut: "Kafka's log internals; per-item amounts; cancellation by customers; failed notifications.",
   },

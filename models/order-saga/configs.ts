@@ -19,10 +19,16 @@ export interface Config {
   /** Whether the order service may request a cancellation when a deadline expires. */
   deadline: boolean
   /**
-   * `at once`: a transaction and its events are one atomic step, which is accurate if no crash separates them.
+   * `at once`: a service commits, and then sends its events. This is a dual write: a crash between the two loses them.
    * `outbox`: events are written to an outbox table, and a relay publishes them later.
    */
   publishing: 'at once' | 'outbox'
+  /**
+   * Whether events pass through a topic of the broker. A relay then works in two steps: it publishes a row, and deletes
+   * it when the topic acknowledges it. Default: false, which puts events straight into the queues of their subscribers,
+   * and assumes that a relay loses none.
+   */
+  topics?: boolean
   faults: Faults
 }
 
@@ -74,6 +80,14 @@ const confirmedLast: Config = {
   confirmedBy: 'delivery.assigned',
   deadline: true,
 }
+/** Every step succeeds, so only the crash can strand the order. */
+const dualWrite: Config = {
+  ...confirmedLast,
+  mayFail: [],
+  deadline: false,
+  topics: true,
+  faults: { crash: 1, restart: 1 },
+}
 const twoInStock: Config = {
   ...confirmedLast,
   orders: ['ORD-1', 'ORD-2'],
@@ -89,13 +103,14 @@ const general: Config = {
   ...confirmedLast,
   orders: ['ORD-1', 'ORD-2'],
   publishing: 'outbox',
+  topics: true,
   faults: { crash: 2, restart: 2, duplication: 2, pause: 1 },
 }
 
 export const generalConfigs = {
   general,
   /** Without an outbox, a crash could separate a transaction from its events. */
-  'general-at-once': { ...general, stock: 2, publishing: 'at once', faults: { duplication: 2, pause: 1 } },
+  'general-at-once': { ...confirmedLast, orders: general.orders, stock: 2, faults: { duplication: 2, pause: 1 } },
 } satisfies Record<string, Config>
 
 export const configs = {
@@ -103,6 +118,10 @@ export const configs = {
   'listeners-added': { ...asWritten, listeners: hastyListeners },
   'confirmed-last': confirmedLast,
   'at-least-once': { ...confirmedLast, faults: { duplication: 2 } },
+  /** A service can crash between its transaction and its event. */
+  'dual-write': dualWrite,
+  'outbox-relay': { ...dualWrite, publishing: 'outbox' },
+  /** This and the next assume what `outbox-relay` proves of the relay, which keeps their proofs small. */
   outbox: { ...confirmedLast, deadline: false, publishing: 'outbox', faults: { crash: 1, restart: 1 } },
   'outbox-deadline': { ...confirmedLast, publishing: 'outbox', faults: { crash: 1, restart: 1, duplication: 1 } },
   /** Two orders compete for the last item; the wallet covers both. */
@@ -171,6 +190,10 @@ export const fields: Fields<Config> = {
   publishing: {
     about: 'whether events are published directly or through an outbox',
     values: ['at once', 'outbox'],
+  },
+  topics: {
+    about: 'send events through topics, which acknowledge them, instead of assuming that a relay loses none',
+    values: [false, true],
   },
   // Topics are ordered and lossless.
   faults: {

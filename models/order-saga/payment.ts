@@ -1,6 +1,7 @@
 /** The payment service: charges and refunds the customer's wallet. */
 import { Map, Record } from 'immutable'
 import { type Context, commit, Outbox, relay, resume, words } from './events.js'
+import { published } from './topics.js'
 
 const { role, next, choose } = words
 
@@ -44,6 +45,7 @@ export const payment = role<Payments>({
   init: ({ config }) => Payments({ wallet: config.wallet }),
   durable: ['wallet', 'payments', 'outbox'],
   receive: {
+    published,
     'order.placement.requested': (state, { order, amount }, context) => {
       if (state.payments.has(order)) return next(state)
       if (state.wallet < amount) return refuse(state, order, amount, 'not enough money', context)

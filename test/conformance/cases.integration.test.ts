@@ -23,8 +23,6 @@ const CASES_IN_EVERY_RUN = [
 const CHANGED_ANSWERS: Readonly<Record<string, Pick<Case, 'exitCodes' | 'pattern'>>> = {
   // The mistake that the warning names now makes the verdict unknown.
   'inputs-liveness/set-compared-by-operator': { exitCodes: [2], pattern: '[Ww]arning' },
-  // The saga has no outbox, so the added crash loses an event of a stored order.
-  'inputs-judged/unforeseen-budgets': { exitCodes: [1], pattern: 'is LOST\\s.*in the crash' },
 }
 
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url))

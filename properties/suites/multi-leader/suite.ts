@@ -161,13 +161,19 @@ const writeWinsOverRead = finallyHolds<View>(
   },
 )
 
-const mayBreakRing = ({ topology, leaders, clients, faults }: MultiLeaderConfig): boolean =>
-  topology === 'ring' && leaders > 2 && permanentCrashes(faults) > 0 && clients.flat().some(isWrite)
+/** Why the death of a leader can leave two others with different values, if it can. */
+function divergesBecause({ topology, leaders, clients, faults }: MultiLeaderConfig): string | undefined {
+  if (leaders < 3 || permanentCrashes(faults) === 0 || !clients.flat().some(isWrite)) return undefined
+  if (topology === 'ring') return 'a leader in the ring is down, so its successor receives no changes'
+  return topology === 'all-to-all' && faults.unsent !== 0
+    ? 'a partial broadcast: a leader dies when its change has reached only some peers, and they do not pass it on'
+    : undefined
+}
 
 const divergesOnlyWhileDown = finallyHolds<View>(
   'leaders end with different values only if one is down',
   (view) => new Set(liveLeaders(view).map(({ rows }) => rowsText(rows))).size < 2 || isAnyDown(view, view.ids.leader),
-  { only: mayBreakRing, explain: explainRows },
+  { only: (config) => divergesBecause(config) !== undefined, explain: explainRows },
 )
 
 const converged = finallyHolds<View>(
@@ -175,9 +181,8 @@ const converged = finallyHolds<View>(
   (view) => liveLeaders(view).every(({ leader }, _, [first]) => leader.rows.equals(first!.leader.rows)),
   {
     title: 'all live leaders eventually converge',
-    remedies: [{ topology: 'all-to-all' }],
-    refuted: (config) =>
-      mayBreakRing(config) ? 'a leader in the ring is down, so its successor receives no changes' : undefined,
+    remedies: [{ topology: 'flooding' }],
+    refuted: divergesBecause,
     explain: (view) => [
       ...explainRows(view),
       ...hiddenDifference(
@@ -273,7 +278,7 @@ export const multiLeaderSuite = catalogueSuite(
   ],
   {
     summary:
-      'multi-leader replication: acknowledged writes lost to last-write-wins, clocks set back, broken replication rings, and answers that arrive before their questions',
+      'multi-leader replication: acknowledged writes lost to last-write-wins, clocks set back, broken replication rings, partial broadcasts, and answers that arrive before their questions',
     exhaustive: {
       'last-write-wins': {},
       'last-write-wins-skewed': {},

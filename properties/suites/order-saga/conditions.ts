@@ -55,5 +55,26 @@ export const refutedIn =
     return design !== null && own === 'as the tutorial has it' && config.deadline ? null : undefined
   }
 
+/** Whether a crash can separate a transaction from its events. */
+export const mayLoseEvents = ({ publishing, faults }: OrderSagaConfig): boolean =>
+  publishing === 'at once' && (faults.crash ?? 0) > 0 && faults.unsent !== 0
+
+/** All properties that a lost event violates share this reason, so that a list of anomalies names it once. */
+export const DUAL_WRITE =
+  'a dual write: a service crashes between its transaction and its event, and without an outbox nothing publishes the event'
+
+/**
+ * Adds the violation that a lost event causes, in a design that would otherwise hold. Only a configuration with topics
+ * states how its events reach the broker. The others leave that out because nothing crashes in them, so the suite does not
+ * excuse what an added crash does there.
+ */
+export const orByDualWrite =
+  (refuted: ReturnType<typeof refutedIn>) =>
+  (config: OrderSagaConfig): string | null | undefined => {
+    const otherwise = refuted(config)
+    if (otherwise !== undefined || !mayLoseEvents(config)) return otherwise
+    return config.topics && reaches(config, 'inventory') ? DUAL_WRITE : null
+  }
+
 /** Expects the property to hold in all known designs. */
 export const holdsInAllDesigns = refutedIn(null, [], '')

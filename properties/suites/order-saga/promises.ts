@@ -10,12 +10,17 @@ import { leadsTo } from '../../kinds/liveness.js'
 import type { Past } from '../../kinds/past.js'
 import { always, finallyHolds, none } from '../../kinds/property.js'
 import { stepReferences } from '../../oracles/phrases.js'
-import { holdsInAllDesigns, refutedIn } from './conditions.js'
+import { designOf, holdsInAllDesigns, type OrderSagaConfig, orByDualWrite, refutedIn } from './conditions.js'
 
 export type OrderSagaView = ViewOf<typeof orderSaga>
 
 /** Handles every failure event, compensates one step after the other, and confirms the order last. */
-const remedies = [{ listeners: repairedListeners, confirmedBy: 'delivery.assigned' }] as const
+const REPAIRED_DESIGN = { listeners: repairedListeners, confirmedBy: 'delivery.assigned' } as const
+
+/** The repaired design fails only for want of an outbox. */
+const remedies = (config: OrderSagaConfig): Partial<OrderSagaConfig>[] => [
+  designOf(config) === 'logistics is last' ? { publishing: 'outbox' } : REPAIRED_DESIGN,
+]
 
 /** Each service's state for an order. */
 export const outcome = ({ nodes }: OrderSagaView, id: string) => ({
@@ -62,10 +67,12 @@ export const atomic = finallyHolds<OrderSagaView>(
   none(partialOrders),
   {
     remedies,
-    refuted: refutedIn(
-      AS_WRITTEN,
-      ['payment', 'logistics'],
-      'no service listens to payment.failed, and nothing is undone when logistics finds no delivery partner',
+    refuted: orByDualWrite(
+      refutedIn(
+        AS_WRITTEN,
+        ['payment', 'logistics'],
+        'no service listens to payment.failed, and nothing is undone when logistics finds no delivery partner',
+      ),
     ),
     explain: (view) => [...partialOrders(view).map((id) => describeOrder(view, id)), ...explainUnreadEvents(view)],
   },
@@ -81,10 +88,12 @@ export const noChargeWithoutDelivery = finallyHolds<OrderSagaView>(
   {
     title: 'no customer stays charged for an order that is not delivered',
     remedies,
-    refuted: refutedIn(
-      AS_WRITTEN,
-      ['logistics'],
-      'the order is confirmed before logistics has looked for a partner, and no refund follows',
+    refuted: orByDualWrite(
+      refutedIn(
+        AS_WRITTEN,
+        ['logistics'],
+        'the order is confirmed before logistics has looked for a partner, and no refund follows',
+      ),
     ),
     explain: (view) => [...paidButUndelivered(view).map((id) => describeOrder(view, id)), ...explainUnreadEvents(view)],
   },
@@ -106,10 +115,12 @@ const unsettled = (view: OrderSagaView) =>
 
 export const noOrderStuck = finallyHolds<OrderSagaView>('no order is stuck', none(unsettled), {
   remedies,
-  refuted: refutedIn(
-    AS_WRITTEN,
-    ['payment'],
-    'the order service does not subscribe to payment.failed, so it never learns of the failure',
+  refuted: orByDualWrite(
+    refutedIn(
+      AS_WRITTEN,
+      ['payment'],
+      'the order service does not subscribe to payment.failed, so it never learns of the failure',
+    ),
   ),
   explain: (view) => [...unsettled(view).map((id) => describeOrder(view, id)), ...explainUnreadEvents(view)],
 })
@@ -276,10 +287,12 @@ export const customerIsNotified = finallyHolds<OrderSagaView>(
   {
     title: 'the customer is eventually notified about every order',
     remedies,
-    refuted: refutedIn(
-      AS_WRITTEN,
-      ['payment'],
-      'an order whose payment failed is never cancelled, so the customer is never notified',
+    refuted: orByDualWrite(
+      refutedIn(
+        AS_WRITTEN,
+        ['payment'],
+        'an order whose payment failed is never cancelled, so the customer is never notified',
+      ),
     ),
     explain: (view) => `Notifications so far: ${view.nodes.notification[0]!.told.join('; ') || 'none'}.`,
   },
@@ -293,7 +306,7 @@ export const terminates = leadsTo<OrderSagaView>(
     title: 'every order is eventually confirmed or cancelled, if crashed nodes restart',
     fairness: { weak: ['deliver', 'timeout', 'invoke', 'restart', 'resume'] },
     remedies,
-    refuted: refutedIn(AS_WRITTEN, ['payment'], 'an order whose payment failed stays pending forever'),
+    refuted: orByDualWrite(refutedIn(AS_WRITTEN, ['payment'], 'an order whose payment failed stays pending forever')),
     explain: (view) => [...unsettled(view).map((id) => describeOrder(view, id)), ...explainUnreadEvents(view)],
   },
 )

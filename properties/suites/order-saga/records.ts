@@ -3,7 +3,7 @@ import { writtenOnce } from '../../kinds/node-steps.js'
 import { always, finallyHolds, none } from '../../kinds/property.js'
 import { everyStep } from '../../kinds/step.js'
 import { unlessWiped } from '../../oracles/wipes.js'
-import { holdsInAllDesigns, mayCancel, mayFail, reaches } from './conditions.js'
+import { holdsInAllDesigns, mayCancel, mayFail, orByDualWrite, reaches } from './conditions.js'
 import { notificationsOf, type OrderSagaView, ordersAnswered, outcome, placedOrders } from './promises.js'
 
 function unfoundedStatuses(view: OrderSagaView): string[] {
@@ -78,7 +78,10 @@ function mismatchedCancellations(view: OrderSagaView): string[] {
     if (deliveries.get(id) === 'refused' && status !== 'CANCEL_PENDING' && status !== 'CANCELLED')
       return [`Logistics has given up ${id}, but the order is ${status}.`]
     if (status !== 'CANCEL_PENDING' || deliveries.has(id)) return []
-    const pending = [...view.nodes.order[0]!.outbox, ...view.inFlight.map(({ message }) => message)]
+    const sent = view.inFlight.map(({ message }) =>
+      message.type === 'publish' ? { type: message.event, order: message.order } : message,
+    )
+    const pending = [...view.nodes.order[0]!.outbox, ...sent]
     if (pending.some(({ type, order }) => type === 'order.cancellation.requested' && order === id)) return []
     return [
       `Order ${id} is CANCEL_PENDING, but logistics has not decided it, and no request to cancel it is under way.`,
@@ -89,7 +92,7 @@ function mismatchedCancellations(view: OrderSagaView): string[] {
 export const cancellationsMatchRequests = always<OrderSagaView>(
   'a cancellation reaches logistics exactly for the orders that missed the deadline',
   none(mismatchedCancellations),
-  { only: mayCancel, refuted: holdsInAllDesigns, explain: mismatchedCancellations },
+  { only: mayCancel, refuted: orByDualWrite(holdsInAllDesigns), explain: mismatchedCancellations },
 )
 
 const PUBLISHERS = ['order', 'payment', 'inventory', 'logistics'] as const

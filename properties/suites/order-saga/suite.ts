@@ -172,12 +172,14 @@ export const orderSagaSuite = catalogueSuite(
   ],
   {
     summary:
-      'an order saga by choreography, first as it is often described (stuck orders, charges that are never refunded), then repaired: outbox, idempotent steps, pending states',
+      'an order saga by choreography, first as it is often described (stuck orders, charges that are never refunded, the dual write), then repaired: outbox, idempotent steps, pending states',
     exhaustive: {
       'as-written': {},
       'listeners-added': {},
       'confirmed-last': {},
       'at-least-once': {},
+      'dual-write': {},
+      'outbox-relay': {},
       outbox: {},
       'outbox-deadline-once': { config: 'outbox-deadline', faults: { duplication: 0 } },
       'two-orders': {},

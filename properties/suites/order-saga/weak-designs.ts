@@ -2,7 +2,7 @@
 
 import { permanentCrashes } from '../../../models/index.js'
 import { always, finallyHolds, none } from '../../kinds/property.js'
-import { designOf, mayFail, type OrderSagaConfig } from './conditions.js'
+import { DUAL_WRITE, designOf, mayFail, mayLoseEvents, type OrderSagaConfig } from './conditions.js'
 import {
   AS_WRITTEN,
   confirmedAndCancelled,
@@ -21,12 +21,15 @@ const isDeclined = ({ nodes }: OrderSagaView, id: string): boolean =>
 const hasNoPartner = ({ nodes }: OrderSagaView, id: string): boolean =>
   nodes.logistics[0]!.deliveries.get(id) === 'failed'
 
-/** These guarantees survive every fault but a permanent crash. */
+/** These guarantees survive every fault but a permanent crash, and one that loses an event. */
 const recoveringDesign = (config: OrderSagaConfig) =>
   permanentCrashes(config.faults) > 0 ? undefined : designOf({ ...config, faults: {} })
 
 /** That design has no listener for the cancellation that a deadline requests. */
 const isAsWritten = (config: OrderSagaConfig): boolean => recoveringDesign(config) === AS_WRITTEN && !config.deadline
+
+/** The tutorial has no outbox, so the dual write is one more known flaw of its design. */
+const losesEvents = (config: OrderSagaConfig): string | undefined => (mayLoseEvents(config) ? DUAL_WRITE : undefined)
 
 function needlesslyPartial(view: OrderSagaView): string[] {
   return partialOrders(view).flatMap((id) => {
@@ -54,10 +57,12 @@ const needlesslyRevoked = (view: OrderSagaView): string[] =>
 export const weakDesignGuarantees = [
   finallyHolds<OrderSagaView>('an order is left half done only if its delivery fails', none(needlesslyPartial), {
     only: isAsWritten,
+    refuted: losesEvents,
     explain: needlesslyPartial,
   }),
   finallyHolds<OrderSagaView>('the customer is left waiting only if the payment fails', none(needlesslyOpen), {
     only: isAsWritten,
+    refuted: losesEvents,
     explain: needlesslyOpen,
   }),
   always<OrderSagaView>('a confirmed order is cancelled only if its delivery fails', none(needlesslyRevoked), {
