@@ -71,7 +71,7 @@ export const adlsGeo = protocol({
   fields,
   conflict: ({ clients }) => findUnknownNode(clients, ['region1', 'region2']),
   workload: ({ clients }) => clients,
-  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  // A crash is an outage of a region that loses no data, so geo-replication goes on where it stopped.
   faults: ({ faults }) => ({ unsent: 0, ...faults }),
   simpler: { operations: 'optional', listedOnly: true },
 })

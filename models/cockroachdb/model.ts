@@ -131,7 +131,8 @@ export const cockroachDb = protocol({
   workload: ({ clients }) => clients,
   network: { order: 'fifo' },
   clock: ({ clockOffset }) => ({ horizon: 0, jumps: [1], skew: clockOffset }),
-  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  // A crash is an outage of ranges that lose no state. Real intents outlive a lost commit or abort, since whoever meets
+  // one resolves it from the transaction record, which is left out.
   faults: ({ faults }) => ({ unsent: 0, ...faults }),
   simpler: { operations: 'optional', listedOnly: true },
 })

@@ -79,7 +79,8 @@ export const consumerGroup = protocol({
   configs,
   fields,
   workload: () => [],
-  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  // A consumer keeps nothing, and rejoins at the committed offset, so to lose its last requests is to crash a step
+  // earlier. The fault would only make the long proofs larger.
   faults: ({ faults }) => ({ unsent: 0, ...faults }),
   bounds: ({ timeouts }) => ({ timeout: timeouts }),
   network: { order: 'fifo' },

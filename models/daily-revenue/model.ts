@@ -122,7 +122,8 @@ export const dailyRevenue = protocol({
     ...customers,
     ...(asks > 0 ? [Array.from({ length: asks }, () => ({ f: 'receive' as const }))] : []),
   ],
-  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  // A worker keeps nothing, and resumes at the committed offset, so to lose its last requests is to crash a step
+  // earlier. The fault would only make the long proofs larger.
   faults: ({ faults }) => ({ unsent: 0, ...faults }),
   bounds: ({ timeouts }) => ({ timeout: timeouts }),
   network: { order: 'fifo' },

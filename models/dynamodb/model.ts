@@ -73,7 +73,7 @@ export const dynamoDb = protocol({
   workload: ({ clients }) => clients,
   network: { order: 'fifo' },
   clock: (config) => ({ horizon: electionsIn(config) }),
-  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  // A region of a global table replicates from a durable stream, which the model leaves out: it sends each write once.
   faults: ({ faults }) => ({ unsent: 0, ...faults }),
   simpler: { operations: 'optional', listedOnly: true },
 })

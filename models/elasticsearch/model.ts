@@ -160,7 +160,8 @@ export const elasticsearch = protocol({
   conflict,
   workload: ({ clients }) => clients,
   network: { order: 'fifo' },
-  // The budget of `loss` already covers the messages that a crash loses, so `unsent` would only add states.
+  // A primary acknowledges only what every in-sync copy has answered, so a request that a crash loses is like any lost
+  // message, which `loss` checks.
   faults: ({ faults }) => ({ unsent: 0, ...faults }),
   bounds: ({ timeouts }) => ({ timeout: timeouts }),
   simpler: { operations: 'optional', listedOnly: true },

@@ -128,7 +128,8 @@ export const hbase = protocol({
   conflict: ({ clients }) => findUnknownNode(clients, [FIRST, SECOND]),
   workload: ({ clients }) => clients,
   network: { order: 'fifo' },
-  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  // A server acknowledges a write only once HDFS has it, and restarts empty, so to lose its last messages is to crash a
+  // step earlier.
   faults: ({ faults }) => ({ unsent: 0, ...faults }),
   simpler: { operations: 'optional', listedOnly: true },
 })

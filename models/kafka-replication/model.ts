@@ -128,7 +128,8 @@ export const kafkaReplication = protocol({
   conflict,
   network: { order: 'fifo' },
   workload: (config) => (config.access === 'direct' ? config.clients : viaLibraries(config)),
-  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  // Replicas pull, and a broker acknowledges only in reply. The model has no request timeouts, so a request whose reply
+  // was lost would wait forever.
   faults: ({ faults }) => ({ unsent: 0, ...faults }),
   bounds: ({ timeouts, giveUp }) => ({ timeout: timeouts, giveUp }),
   observers: { acknowledged, consumed: consumption },

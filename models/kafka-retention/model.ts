@@ -32,7 +32,8 @@ export const kafkaRetention = protocol({
   configs,
   fields,
   workload: () => [],
-  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  // The consumer processes a record and commits its offset in one step, so that only retention makes it skip or repeat
+  // one. `consumer-group` checks a crash between the two.
   faults: ({ faults }) => ({ unsent: 0, ...faults }),
   network: { order: 'fifo' },
   simpler: { configs: withOneLess({ records: 1 }), listedOnly: true },

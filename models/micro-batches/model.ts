@@ -143,7 +143,6 @@ export const microBatches = protocol({
   fields,
   workload: () => [],
   network: { order: 'fifo' },
-  // The model is written for links that lose nothing, so it assumes that of a crash as well.
-  faults: ({ crashes }) => ({ crash: crashes, restart: crashes, unsent: 0 }),
+  faults: ({ crashes }) => ({ crash: crashes, restart: crashes }),
   simpler: { configs: withOneLess({ records: 1 }), listedOnly: true },
 })

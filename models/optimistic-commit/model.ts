@@ -215,7 +215,7 @@ export const optimisticCommit = protocol({
   configs,
   fields,
   workload: ({ jobs, clients }) => transactionsAt('job', jobs, clients),
-  // The budget of `loss` already covers the messages that a crash loses, so `unsent` would only add states.
+  // Only jobs crash. They keep nothing, so a request that a crash loses is like any lost message, which `loss` checks.
   faults: ({ faults }) => ({ unsent: 0, ...faults }),
   bounds: ({ retries }) => ({ timeout: retries }),
   simpler: { configs: withOneLess({ jobs: 1 }), listedOnly: true },

@@ -237,8 +237,7 @@ export const outputCommitter = protocol({
   configs,
   fields,
   workload: () => [],
-  // The model is written for links that lose nothing, so it assumes that of a crash as well.
-  faults: ({ faults }) => ({ unsent: 0, ...faults }),
+  faults: ({ faults }) => faults,
   bounds: ({ speculations }) => ({ timeout: speculations }),
   network: { order: 'fifo' },
   simpler: { configs: withOneLess({ tasks: 1 }), listedOnly: true },

@@ -89,7 +89,7 @@ export const raftMembership = protocol({
   fields,
   conflict,
   workload: ({ clients }) => clients,
-  // The budget of `loss` already covers the messages that a crash loses, so `unsent` would only add states.
+  // As in `raft`: safety never rests on a message arriving, so the fault would only make the long proofs larger.
   faults: ({ faults }) => ({ unsent: 0, ...faults }),
   bounds: ({ timeouts }) => ({ timeout: timeouts }),
   observers: { elected: electedSince, ledger: ledgerSince, misdeeds: illegalTransitions },

@@ -135,7 +135,7 @@ export const raftSnapshots = protocol({
   fields,
   conflict: ({ servers, clients }) => findUnknownNode(clients, idsOf('server', servers)),
   workload: ({ clients }) => clients,
-  // The budget of `loss` already covers the messages that a crash loses, so `unsent` would only add states.
+  // As in `raft`: safety never rests on a message arriving, so the fault would only make the long proofs larger.
   faults: ({ faults }) => ({ unsent: 0, ...faults }),
   observers: { elected: electedSince, committed },
   simpler: { operations: 'optional', listedOnly: true },

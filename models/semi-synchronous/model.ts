@@ -195,7 +195,8 @@ export const semiSynchronous = protocol({
   fields,
   conflict,
   workload: ({ clients }) => clients,
-  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  // A real replica reconnects when its source restarts, and asks for the binary log from its own position. The model
+  // leaves that out, so what the source had sent must arrive.
   faults: ({ faults }) => ({ unsent: 0, ...faults }),
   bounds: ({ giveUp }) => ({ giveUp }),
   network: { order: 'fifo' },

@@ -50,7 +50,8 @@ export const sentinelFailover = protocol({
       asksSentinels(requests) ? requests.map((request) => ({ ...request, at: nameOf(requests) })) : requests,
     )
   },
-  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  // Replication is asynchronous, so a failover already loses the writes that a replica has not received. Sentinels
+  // announce a new configuration once, where real ones repeat it, so those messages must arrive.
   faults: ({ faults }) => ({ unsent: 0, ...faults }),
   bounds: ({ timeouts, giveUp }) => ({ timeout: timeouts, giveUp }),
   network: { order: 'fifo' },

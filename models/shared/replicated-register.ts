@@ -58,7 +58,8 @@ export const registerScenario = {
   cluster: ({ servers }: RegisterConfig) => ({ server: servers }),
   conflict: ({ servers, clients }: RegisterConfig) => findUnknownNode(clients, idsOf('server', servers)),
   workload: ({ clients }: RegisterConfig) => clients,
-  // A model that tolerates lost messages checks them with `loss`. The others are written for links that lose nothing.
+  // A leader acknowledges only what a quorum has stored, and a new one recovers the rest, so safety never rests on the
+  // last messages of a server that crashes. The models whose links may lose messages check that with `loss`.
   faults: ({ faults }: RegisterConfig): Faults => ({ unsent: 0, ...faults }),
   bounds: ({ timeouts }: RegisterConfig) => ({ timeout: timeouts }),
   simpler: { operations: 'optional', listedOnly: true },

@@ -154,7 +154,8 @@ export const shuffleRecovery = protocol({
   fields,
   workload: () => [],
   network: { order: 'fifo' },
-  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  // The driver learns of a crash only from a failed fetch. The model has no heartbeats that would reveal a task whose
+  // result was lost.
   faults: { crash: 1, restart: 1, unsent: 0 },
   simpler: { configs: withOneLess({ mappers: 1 }), listedOnly: true },
 })

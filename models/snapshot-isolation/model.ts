@@ -227,7 +227,8 @@ export const snapshotIsolation = protocol({
   configs,
   fields,
   workload: ({ sessions, clients }) => transactionsAt('session', sessions, clients),
-  // The budget of `loss` already covers the messages that a crash loses, so `unsent` would only add states.
+  // Only sessions crash. They keep nothing, so a request that a crash loses is like any lost message, which `loss`
+  // checks.
   faults: ({ faults }) => ({ unsent: 0, ...faults }),
   bounds: ({ giveUp }) => ({ giveUp }),
   simpler: { configs: withOneLess({ sessions: 1 }), listedOnly: true },

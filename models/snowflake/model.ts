@@ -30,7 +30,6 @@ export const snowflake = protocol({
   fields,
   conflict: ({ clients }) => findUnknownNode(clients, SESSIONS),
   workload: ({ clients }) => clients,
-  // The model is written for links that lose nothing, so it assumes that of a crash as well.
-  faults: ({ faults }) => ({ unsent: 0, ...faults }),
+  faults: ({ faults }) => faults,
   simpler: { operations: 'optional', listedOnly: true },
 })

@@ -196,7 +196,8 @@ export const spanner = protocol({
   conflict,
   workload: ({ clients }) => clients,
   clock: ({ horizon, clockError }) => ({ horizon, skew: clockError }),
-  // The model is written for links that lose nothing, so it assumes that of a crash as well.
+  // A crash is an outage of a whole group that loses no state. A real group repeats the messages of two-phase commit
+  // from its replicated log, and the model sends each once.
   faults: ({ faults }) => ({ unsent: 0, ...faults }),
   simpler: { operations: 'optional', listedOnly: true },
 })

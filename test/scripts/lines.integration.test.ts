@@ -95,6 +95,21 @@ describe('a line of a protocol', () => {
     expect(summaryOf(follow(lines, paymentsOn({ order: 'fifo' })))).toMatch(/^invalid: line 2 .* FIFO link/)
   })
 
+  test('drops a message only while its sender is down', () => {
+    const judge = new Judge(new System(erased(payments), { faults: { unsent: Infinity } }))
+    const outcomeOf = (lines: Lines<View>): string =>
+      summaryOf(followScript(judge, script<View>('story', lines) as AnyScript, OPTIONS))
+    const [crash, drop] = [
+      { type: 'crash', node: 'shop' },
+      { type: 'drop', message: { type: 'charge' } },
+    ] as const
+    expect(outcomeOf([crash, drop])).toBe('followed')
+    expect(outcomeOf([crash, drop, { type: 'deliver' }])).toMatch(/^invalid: line 3 .* no such message is in flight/)
+    expect(outcomeOf([drop])).toMatch(/^invalid: line 1 is impossible: drop/)
+    expect(outcomeOf([CRASH, drop])).toMatch(/^invalid: line 2 is impossible: drop/)
+    expect(summaryOf(follow([crash, drop]))).toMatch(/^invalid: line 2 .* faults.unsent is 0/)
+  })
+
   test('may ask for an adjacent copy, even if nothing is behind the original', () => {
     const judge = new Judge(new System(erased(paymentsOn({ order: 'fifo' })), { faults: { duplication: 1 } }))
     const story = script<View>('story', [{ type: 'duplicate', choice: 'adjacent' }]) as AnyScript
