@@ -43,3 +43,14 @@ it('refuses a configuration with too many nodes before it seeks conflicts', () =
   expect(() => configWith('model', declared, { servers: 1e9 })).toThrow('expected 1 to 64 nodes, got 1000000000')
   expect(() => configWith('model', declared, { servers: 64 })).toThrow('a conflict')
 })
+
+it('accepts the budget unsent only where nodes can crash', () => {
+  const given = (budgets: Record<string, number>) =>
+    configWith(
+      'model',
+      { configs: { calm: { faults: {} } }, fields: { faults: { about: 'faults', budgets } } },
+      { faults: { unsent: 0 } },
+    )
+  expect(given({ crash: 1 })).toEqual({ faults: { unsent: 0 } })
+  expect(() => given({ loss: 1 })).toThrow('got unsent')
+})

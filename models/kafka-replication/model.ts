@@ -128,8 +128,8 @@ export const kafkaReplication = protocol({
   conflict,
   network: { order: 'fifo' },
   workload: (config) => (config.access === 'direct' ? config.clients : viaLibraries(config)),
-  // Replicas pull, and a broker acknowledges only in reply. The model has no request timeouts, so a request whose reply
-  // was lost would wait forever.
+  // A real broker repeats a request after a broken connection. Here only clients retry, so links between brokers must
+  // lose nothing.
   faults: ({ faults }) => ({ unsent: 0, ...faults }),
   bounds: ({ timeouts, giveUp }) => ({ timeout: timeouts, giveUp }),
   observers: { acknowledged, consumed: consumption },

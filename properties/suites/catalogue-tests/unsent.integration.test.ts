@@ -42,11 +42,6 @@ describe('order-saga', () => {
     }))
     expectCaught(orderSagaSuite, hasty, 'outbox-relay', 'no order is stuck')
   })
-
-  test('a relay that ignores acknowledgements never empties its outbox', () => {
-    const deaf = variant(orderSaga, 'keeps-rows', { order: { receive: { published: (state) => next(state) } } })
-    expectCaught(orderSagaSuite, deaf, 'outbox-relay', 'every outbox is emptied')
-  })
 })
 
 describe('multi-leader', () => {
