@@ -237,7 +237,9 @@ export const outputCommitter = protocol({
   configs,
   fields,
   workload: () => [],
-  faults: ({ faults }) => faults,
+  // An executor keeps nothing, and the driver runs its task again, so to lose its last messages is to crash a step earlier.
+  // The late messages of a lost executor are the hazard here, and the fault would make them rarer in random runs.
+  faults: ({ faults }) => ({ unsent: 0, ...faults }),
   bounds: ({ speculations }) => ({ timeout: speculations }),
   network: { order: 'fifo' },
   simpler: { configs: withOneLess({ tasks: 1 }), listedOnly: true },

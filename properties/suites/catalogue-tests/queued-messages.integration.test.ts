@@ -22,7 +22,7 @@ const CONFIGS: Readonly<Record<string, readonly (string | object)[]>> = {
   'quorum-store': ['lost-store', { replicas: 2, writeQuorum: 1, reads: 'repair' }],
   'multi-leader': ['last-write-wins'],
   'crdt-state': ['g-counter-wide'],
-  'order-saga': ['confirmed-last', 'listeners-added'],
+  'order-saga': ['confirmed-last', 'listeners-added', { publishing: 'outbox', topics: true, mayFail: [] }],
   'orchestrated-saga': ['calm', 'failing-compensation'],
   'two-phase-commit': ['coordinator-lost'],
   'idempotent-sink': ['daily-count', 'orders', 'two-runs'],

@@ -266,7 +266,10 @@ export const orderSagaSuite = catalogueSuite(
         because: 'inventory.failed is published with it, and triggers the same refund',
       },
       {
-        mutants: ['inventory.timeout.relay: drop send inventory.failed'],
+        mutants: [
+          'inventory.timeout.relay: drop send inventory.failed',
+          'topic.receive.publish: drop send inventory.failed',
+        ],
         because: 'payment.refund.requested is published with it, and triggers the same refund',
       },
       {
