@@ -1,4 +1,4 @@
 import { describeSuite } from '../../../test/sampling.js'
 import { orderSagaSuite } from './suite.js'
 
-describeSuite(orderSagaSuite, 500)
+describeSuite(orderSagaSuite, 1000)
