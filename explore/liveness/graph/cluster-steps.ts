@@ -19,12 +19,12 @@ import { type HorizonLabels, timedEvents } from './horizon.js'
 import { fairnessFlaw, fairnessOf } from './labels.js'
 import { asInvariant, livenessPredicate } from './predicates.js'
 import { StateEquivalence } from './state-equivalence.js'
-import type { FairModel, Steps, StepVisitor } from './steps.js'
+import type { FairModel, LabelledSteps, StepVisitor } from './steps.js'
 
 /** The budget that each kind of recovery event spends. */
 const SPENT_BY: ReadonlyMap<number, BudgetName> = new Map(RECOVERIES.map((name) => [EVENT[name], name]))
 
-export class ClusterSteps implements Steps {
+export class ClusterSteps implements LabelledSteps {
   readonly #events: number[] = []
   readonly #recoveries: readonly number[]
 

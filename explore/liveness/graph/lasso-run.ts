@@ -7,14 +7,17 @@ import { fairCluster } from './cluster-steps.js'
 import type { LassoRun } from './concretise.js'
 import { flawForAll, type LassoValidator, validatorsOf } from './lasso-validator.js'
 import type { LassoPath } from './lazy-graph.js'
-import type { Steps } from './steps.js'
+import type { LabelledSteps } from './steps.js'
 
 export type RunValidator = LassoValidator<AnyView>
 
 export const runValidatorsOf = (property: LivenessProperty<AnyView>, judge: Judge): RunValidator[] =>
   validatorsOf(fairCluster(new ClusterSpace(judge.system), judge), property)
 
-export const lassoPathOf = ({ run: { states, choices }, start }: LassoRun, { equivalence }: Steps): LassoPath => ({
+export const lassoPathOf = (
+  { run: { states, choices }, start }: LassoRun,
+  { equivalence }: LabelledSteps,
+): LassoPath => ({
   states,
   start,
   labelAt: (position) => equivalence!.label(states[position]!, choices[position]!.event),

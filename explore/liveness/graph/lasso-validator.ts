@@ -5,7 +5,7 @@ import { type Fairness, instancesOf, type LivenessProperty } from '../../../prop
 import { STRENGTH, strengthOf } from './fairness.js'
 import type { HorizonLabels } from './horizon.js'
 import { type LassoPath, LazyGraph } from './lazy-graph.js'
-import type { FairModel, Steps } from './steps.js'
+import type { FairModel, LabelledSteps } from './steps.js'
 
 type StateTest = (state: State) => boolean
 
@@ -20,7 +20,7 @@ export class LassoValidator<View = never> {
   constructor(
     private readonly model: FairModel,
     readonly property: LivenessProperty<View>,
-    readonly steps: Steps,
+    readonly steps: LabelledSteps,
   ) {
     const testOf = (role: 'holds' | 'from'): StateTest => {
       const predicate = model.predicate(property as LivenessProperty<never>, role)

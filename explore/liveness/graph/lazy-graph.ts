@@ -5,7 +5,7 @@ import { stateFrom } from '../../../kernel/system/index.js'
 import { normalise } from '../../state-space/normal.js'
 import { isStuttering, RecurrentSet } from './fairness.js'
 import type { HorizonLabels } from './horizon.js'
-import type { Steps } from './steps.js'
+import type { LabelledSteps } from './steps.js'
 
 /** States, of which the last is equivalent to the one at `start`. If those two are the same position, the run stays there. */
 export interface LassoPath {
@@ -26,7 +26,7 @@ export class LazyGraph {
   readonly #enabled: (readonly number[])[] = []
   #words = new Int32Array(128)
 
-  constructor(readonly steps: Steps) {}
+  constructor(readonly steps: LabelledSteps) {}
 
   vertexOf(state: ArrayLike<number>, length = state.length): number {
     const { equivalence } = this.steps

@@ -8,7 +8,7 @@ import type { States } from '../../state-space/states.js'
 import { isStuttering, type Strengths } from './fairness.js'
 import { BEYOND_BOUND, BLOCKED, GraphBuilder, type TransitionGraph } from './graph.js'
 import type { HorizonLabels } from './horizon.js'
-import type { Steps } from './steps.js'
+import type { LabelledSteps } from './steps.js'
 
 const POLL_INTERVAL = 1024
 
@@ -45,7 +45,7 @@ export class StateGraph {
 
   constructor(
     readonly set: States,
-    readonly steps: Steps,
+    readonly steps: LabelledSteps,
   ) {
     this.#isEquality = steps.equivalence?.isEquality ?? true
     this.#vertices = this.#isEquality ? set : this.#keys

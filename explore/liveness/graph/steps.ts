@@ -15,7 +15,7 @@ export interface StepVisitor {
   exit(label: number): void
 }
 
-export interface Steps {
+export interface LabelledSteps {
   /** Grows as new labels are encountered. */
   readonly labels: readonly FairnessLabel[]
   /** The equivalence on states; `null` for equality. */
@@ -37,7 +37,7 @@ export interface FairModel {
   fairnessOf(property: { readonly fairness?: Fairness }): Fairness
   /** Validates a fairness assumption. Returns the problem, if any. */
   fairnessFlaw(fairness: Fairness): string | undefined
-  stepsUnder(view: LivenessProperty<never>['view']): Steps
+  stepsUnder(view: LivenessProperty<never>['view']): LabelledSteps
   /** Returns an evaluator for the goal or the trigger. A string result describes an exception or a non-boolean value. */
   predicate(property: LivenessProperty<never>, role: 'holds' | 'from'): (state: readonly number[]) => boolean | string
   /** Whether the goal reads the time in this state. Absent in a model without a clock. */
