@@ -12,6 +12,7 @@ import { findFlaw } from '../value/flaw.js'
 import { isSame } from '../value/same.js'
 import { enforceAssertions, markAssertion } from '../vocabulary/assertions/assert.js'
 import { Choice, Transition } from '../vocabulary/vocabulary.js'
+import { explainMissingRole } from './missing-role.js'
 
 /** Purity check: the first `PURITY_CHECK_FIRST` calls of each handler are repeated, and then one in `PURITY_CHECK_INTERVAL`. */
 export const PURITY_CHECK_FIRST = 500
@@ -63,7 +64,7 @@ export function callHandler(
   try {
     first = callOnce(scope, () => enforceAssertions(() => Reflect.apply(handler, undefined, args)), [])
   } catch (error) {
-    throw markAssertion(error)
+    throw markAssertion(explainMissingRole(error, args, (changed) => callOnce(scope, handler, changed)))
   }
   ignoreRejection(first)
   tracker.finish(first, handler, args)
