@@ -42,6 +42,7 @@ import { DirectProtocol } from './direct-protocol.js'
 import { endsWithObligation } from './obligations.js'
 import { findOutsideReads } from './outside-state.js'
 import {
+  checkComparedLabels,
   doubtsOfComparedCollections,
   doubtsOfConstantTests,
   doubtsOfStatefulWrites,
@@ -224,6 +225,7 @@ class Comparison {
   }
 
   noteMachine(system: MachineSystem): void {
+    checkComparedLabels(system, this.properties)
     this.noteSourceDoubts(doubtsOfComparedCollections(system, this.properties))
     this.#unstatedFairness = findUnstatedFairness(system, this.properties)
   }

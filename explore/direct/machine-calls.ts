@@ -6,9 +6,9 @@ import { CopiedActions, type DrawnOutcome, randomPicker } from '../../kernel/mac
 import type { CalledCode, CallLog } from './direct-model.js'
 
 export function describeAction({ machine, actions }: MachineSystem, action: number): CalledCode {
-  const name = actions[action]!.action
+  const { action: name, origin } = actions[action]!
   const call = declarationOf(machine)?.location
-  return { name, location: findKeyInCall(call, 'actions', name) ?? call }
+  return { name, location: origin?.locate() ?? findKeyInCall(call, 'actions', name) ?? call }
 }
 
 /** Every step may call each action, so the log of a machine with many is cut off. */

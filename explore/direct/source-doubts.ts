@@ -1,12 +1,14 @@
 /** The mistakes in the source of a model or a property that prevent a pass. A violation is still worth finding. */
 import { getOrInsert } from '../../kernel/base/index.js'
 import { declarationOf, locationSuffix, type ModelWarning, makeWarning } from '../../kernel/guards/index.js'
-import { type AnyProtocol, modelKind } from '../../kernel/index.js'
+import { type AnyProtocol, modelKind, unknownNameError } from '../../kernel/index.js'
 import type { MachineSystem } from '../../kernel/machine/index.js'
+import { LABEL_VARIABLE, translationOf } from '../../kernel/machine-adapter/internal.js'
 import {
   type CodePart,
   type CollectionKind,
   findComparedCollections,
+  findComparedStrings,
   findConstantTests,
   findStatefulWrite,
   type LocatedSlip,
@@ -62,12 +64,33 @@ export function doubtsOfComparedCollections(system: MachineSystem, properties: r
     if (kind === 'each') variables.set(name, sets ? 'function of sets' : 'function')
   }
   if (variables.size === 0) return []
-  const doubtsIn = (code: CodePart, affected: readonly AnyProperty[]): SourceDoubt[] =>
-    findComparedCollections(code, variables).map(doubtOf('compared-by-identity', 'undecided', affected))
+  // A step reads a local as a plain value.
+  const inSteps = new Map([...variables].filter(([name]) => !system.translation?.locals.includes(name)))
+  const doubtsIn = (code: CodePart, kinds: typeof variables, affected: readonly AnyProperty[]): SourceDoubt[] =>
+    findComparedCollections(code, kinds).map(doubtOf('compared-by-identity', 'undecided', affected))
   return [
-    ...properties.flatMap((property) => doubtsIn(codeOfProperty(property), [property])),
-    ...doubtsIn(codeOfModel(system.machine), properties),
+    ...properties.flatMap((property) => doubtsIn(codeOfProperty(property), variables, [property])),
+    ...doubtsIn(codeOfModel(system.machine), inSteps, properties),
   ]
+}
+
+/** Throws `ModelError` if the position of a process is compared with a label that no configuration has. */
+export function checkComparedLabels({ machine, translation }: MachineSystem, properties: readonly AnyProperty[]): void {
+  if (translation === undefined) return
+  const isElsewhere = (label: string): boolean =>
+    Object.values(machine.definition.configs).some((config) => translationOf(machine, config)!.labels.includes(label))
+  for (const code of [codeOfModel(machine), ...properties.map(codeOfProperty)])
+    for (const { text, location } of findComparedStrings(code, LABEL_VARIABLE)) {
+      if (translation.labels.includes(text) || isElsewhere(text)) continue
+      const error = unknownNameError(
+        machine.name,
+        'at to be compared with a label outside blocks',
+        text,
+        translation.labels,
+      )
+      error.message += locationSuffix(location)
+      throw error
+    }
 }
 
 /** For a model whose module-level state cannot be found by comparing fresh copies. */

@@ -1,4 +1,7 @@
-/** The lines of a machine's script. An action is named as a whole, such as `Prepare`, or by an instance, such as `Prepare(rm1)`. */
+/**
+ * The lines of a machine's script. An action is named as a whole, such as `Prepare`, or by an instance, such as `Prepare(rm1)`.
+ * The name of a process or a block stands for any of its steps.
+ */
 
 import { canonicalText, EVENT, eventOf, operandOf, type State, type System, toJson } from '../../kernel/index.js'
 import type { MachineSystem } from '../../kernel/machine/index.js'
@@ -51,6 +54,8 @@ export class MachineDialect implements ScriptDialect {
 
   #instancesOf(name: unknown, refuse: LineError): ActionInstance[] {
     const { actions, actionNames } = this.#plain
+    const steps = actions.filter(({ origin }) => origin?.groups.includes(name as string))
+    if (steps.length > 0) return steps
     const isLabel = typeof name === 'string' && name.includes('(') && !actionNames.includes(name)
     expectName('an action', name, isLabel ? labelsOf(actions) : actionNames, refuse)
     return actions.filter(({ action, label }) => name === (isLabel ? label : action))

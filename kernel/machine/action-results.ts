@@ -10,6 +10,7 @@
 import { ModelError } from '../base/errors.js'
 import { canonicalText } from '../base/json.js'
 import { NARROW_OUTCOMES_MAX, TooManyOutcomes, wideWorkSpent } from '../base/wide-work.js'
+import { withLocation } from '../user-code/error-location.js'
 import { enforceAssertions, markAssertion } from '../vocabulary/assertions/assert.js'
 import { allOutcomes, type CallResult, isWideList, type PreparedCall, pickedOutcome } from './action-call.js'
 import { type ActionListener, actionCalls, type Repeat } from './action-listener.js'
@@ -22,6 +23,7 @@ import type { AnyMachine } from './machine.js'
 import { type ActionOutcomes, applyWrites, OUTCOMES_MAX } from './outcomes.js'
 import type { MachineState } from './packed-field.js'
 import { type OfferedPick, positionPicker, type StoredChoice, storedChoiceOf } from './pickers.js'
+import { refuseMoves } from './processes/position.js'
 import { leafOf, ReadTrees, UNANSWERED } from './read-trees.js'
 
 /** Defined in pages, where nothing listens to calls. */
@@ -140,11 +142,17 @@ export class ActionResults {
     evaluate: (call: PreparedCall) => CallResult,
   ): CallResult {
     const instance = this.actions[action]!
-    const { action: name, place, step } = instance
-    const locate = <T>(error: T): T => atEntry(this.machine, ['actions', name], error)
+    const { action: name, place, step, origin } = instance
+    const locate = <T>(error: T): T =>
+      atEntry(
+        this.machine,
+        ['actions', name],
+        withLocation(error, () => origin?.locate()),
+      )
     const picks: OfferedPick[] = []
     const pack = (result: unknown) => {
       try {
+        if (origin === undefined && this.machine.definition.translation !== undefined) refuseMoves(result, place)
         return this.outcomes.pack(result, place)
       } catch (error) {
         // The action has returned, so the stack does not show it.

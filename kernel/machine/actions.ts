@@ -4,7 +4,8 @@ import { describeValue } from '../base/describe.js'
 import { ModelError } from '../base/errors.js'
 import { canonicalText, toJson } from '../base/json.js'
 import { callDefinition } from './definition-errors.js'
-import type { AnyMachine, ErasedAction, ErasedMachine, ErasedStep } from './machine.js'
+import type { ActionOrigin, ErasedAction, ErasedMachine, ErasedStep, ProcessTranslation } from './erased-machine.js'
+import type { AnyMachine } from './machine.js'
 
 /** An action with its quantified parameters bound. */
 export interface ActionInstance {
@@ -18,17 +19,28 @@ export interface ActionInstance {
   /** @internal The values that `forSome` chose, outermost first. */
   readonly parameters: readonly unknown[]
   readonly step: ErasedStep
+  /** @internal Absent for a plain action. */
+  readonly origin?: ActionOrigin | undefined
+}
+
+/** Returns `undefined` if the machine has no processes. */
+export function translationOf(machine: AnyMachine, config: object): ProcessTranslation | undefined {
+  return callDefinition(machine, 'processes', ['processes'], () => machine.definition.translation?.(config as never))
 }
 
 export function actionsOf(machine: AnyMachine, config: object): Readonly<Record<string, ErasedAction>> {
+  // An error in the processes is reported as theirs.
+  translationOf(machine, config)
   return callDefinition(machine, 'actions', ['actions'], () => machine.definition.actions(config as never))
 }
 
 export function actionInstancesOf(machine: AnyMachine, config: object): ActionInstance[] {
+  const translation = translationOf(machine, config)
   const expand = (action: string, given: ErasedAction, chosen: readonly unknown[]): ActionInstance[] => {
     const label = labelOf(action, chosen)
     const place = `${machine.name}: ${label}`
-    if (typeof given === 'function') return [{ action, label, place, parameters: chosen, step: given }]
+    if (typeof given === 'function')
+      return [{ action, label, place, parameters: chosen, step: given, origin: translation?.originOf(action, chosen) }]
     const keys = ['actions', action]
     const values = callDefinition(machine, label, keys, () => {
       if (Array.isArray(given?.values)) return given.values

@@ -143,7 +143,7 @@ export type AnyStepProperty = StepProperty<AnyView>
 /**
  * The kinds of step that cannot be postponed forever. In protocols: `deliver`, `timeout`, `invoke` and `tick`; for one
  * message type or timer, `deliver vote` or `timeout election`; and for repairs, `restart`, `resume` and `heal`. Faults are
- * never fair. In plain machines: action names.
+ * never fair. In plain machines: the names of actions, processes and their steps.
  *
  * Fairness applies separately to each message (by sender, receiver and content), timer, client, node and instance of a
  * quantified action. Stuttering steps do not count.

@@ -9,7 +9,7 @@ import { actionWords } from './action-words.js'
 import { actionLabelOf, machineStatesOf, machineTraceOf, runOfMachineTrace } from './convert.js'
 import { formatMachineTrace } from './machine-trace.js'
 import { replayAsRun } from './replay.js'
-import { stateChanges } from './state-changes.js'
+import { stepWords } from './state-changes.js'
 
 export const MACHINE_TRACE_KIND: TraceKind = {
   // A getter has no effect at load time, so a page can drop this object.
@@ -44,7 +44,7 @@ function machineReport(report: Report, trace: Trace): Report {
         type: 'action',
         tone: 'plain',
         words: escapeInvisible(actionWords(action)),
-        effects: [escapeInvisible(stateChanges(action === START ? undefined : before, after))],
+        effects: [escapeInvisible(stepWords(action === START ? undefined : before, after))],
         changes: changesBetween(before, after).map((change) => ({ node: node!.id, ...change })),
       }
     }),

@@ -16,7 +16,7 @@ import { phrase, wrapPhrases } from '../render/wrap.js'
 import { actionWords } from './action-words.js'
 import { traceOfMachine } from './convert.js'
 import type { MachineTraceFile, MachineTraceStep } from './machine-trace.js'
-import { variableChanges } from './state-changes.js'
+import { stepChanges } from './state-changes.js'
 
 /** Describes a lasso: `after which nothing changes`, or `of which the last 2 repeat forever`. */
 export const describeMachineLasso = (start: number, steps: number): string =>
@@ -76,7 +76,7 @@ export function machineStepLines(scene: Scene, states: readonly MachineTraceStep
   const fits = (action: string): boolean => widthOf(action) <= textWidth * ACTION_SHARE
   const column = actions.filter(fits).reduce((widest, action) => Math.max(widest, widthOf(action)), 0) + 2
   return states.flatMap(({ state, details = [] }, i) => {
-    const changes = variableChanges(states[i - 1]?.state, state)
+    const changes = stepChanges(states[i - 1]?.state, state)
     const location = scene.trace.code?.steps[i - 1]?.location
     const asides = [
       ...(changes.length === 0 ? ['nothing changes'] : []),

@@ -10,13 +10,14 @@ import { WidthLimit } from '../render/words/width-limit.js'
 import { shownChanges } from '../shown-changes.js'
 import { actionWords } from './action-words.js'
 import type { MachineTraceStep } from './machine-trace.js'
+import { movesBetween, withoutPositions } from './positions.js'
 
 /** Returns one row per state, with its changes: `  2  Add    n 0→1`. */
 export function stepRows(steps: readonly MachineTraceStep[]): string[] {
   const actions = steps.map(({ action }) => actionWords(action ?? 'start'))
   const width = Math.max(...actions.map(({ length }) => length))
   return steps.map(({ state, details = [] }, i) => {
-    const words = [stateChanges(steps[i - 1]?.state, state), ...details].join(' · ')
+    const words = [stepWords(steps[i - 1]?.state, state), ...details].join(' · ')
     return `${String(i).padStart(3)}  ${actions[i]!.padEnd(width)}  ${words}`
   })
 }
@@ -29,8 +30,20 @@ export const stateChanges = (before: MachineTraceStep['state'] | undefined, now:
 export const variableChanges = (
   before: MachineTraceStep['state'] | undefined,
   now: MachineTraceStep['state'],
-): string[] =>
-  Object.entries(now).flatMap(([variable, value]) => {
+): string[] => [...dataChanges(before, now), ...movesBetween(before, now)]
+
+/** Like `variableChanges`, beside the name of the action. That shows where its process was, so a move is told only if it is all that happens. */
+export function stepChanges(before: MachineTraceStep['state'] | undefined, now: MachineTraceStep['state']): string[] {
+  const changes = dataChanges(before, now)
+  return changes.length > 0 || before === undefined ? changes : movesBetween(before, now)
+}
+
+/** Like `stepChanges`, as one string. */
+export const stepWords = (before: MachineTraceStep['state'] | undefined, now: MachineTraceStep['state']): string =>
+  stepChanges(before, now).join(', ') || 'nothing changes'
+
+const dataChanges = (before: MachineTraceStep['state'] | undefined, now: MachineTraceStep['state']): string[] =>
+  Object.entries(withoutPositions(now)).flatMap(([variable, value]) => {
     if (variable === ASSERTION_MARKER) return value === null ? [] : ['assertion failed']
     return change(variable, before?.[variable], value)
   })

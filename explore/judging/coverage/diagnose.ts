@@ -213,7 +213,7 @@ class Diagnoser {
   }
 
   #lintMachine({ actions }: MachineSystem, file: SourceFile): void {
-    const steps = new Map(actions.map(({ action, step }) => [action, step]))
+    const steps = new Map(actions.map(({ action, step, origin }) => [action, origin?.code ?? step]))
     for (const warning of findSharedState(file, steps)) this.#found.warn(warning)
   }
 

@@ -4,7 +4,7 @@ import { EVENT, KINDS, RECOVERIES, recoveriesNeeded } from '../../../kernel/base
 import { getOrInsert } from '../../../kernel/base/index.js'
 import { kindOf, nodeOf, operandOf, type System, timerOf } from '../../../kernel/index.js'
 import type { MachineSystem } from '../../../kernel/machine/index.js'
-import { type ActionMessage, START } from '../../../kernel/machine-adapter/internal.js'
+import { type ActionInstance, type ActionMessage, machineOf, START } from '../../../kernel/machine-adapter/internal.js'
 import { hasTimer, timerLabels, timersOf, timersUnknownTo } from '../../../kernel/protocol/changes/index.js'
 import type { Fairness } from '../../../properties/internal.js'
 import { actionWords } from '../../../traces/machine/index.js'
@@ -17,11 +17,14 @@ const PROTOCOL_FAIRNESS: Fairness = { weak: STEPS }
 
 const machineDefaults = new WeakMap<MachineSystem, Fairness>()
 
-/** Weak fairness for every action. It serves to find violations, and gives no pass (see `unstated-fairness.ts`). */
+/** Names every process and every plain action. The faults of processes are left out. */
+export const defaultFairNames = (actions: readonly ActionInstance[]): string[] => [
+  ...new Set(actions.flatMap(({ label, origin }) => origin?.groups.slice(0, 1) ?? actionNameOf(label))),
+]
+
+/** With plain actions, this serves to find violations, and gives no pass (see `unstated-fairness.ts`). */
 export const machineFairness = (system: MachineSystem): Fairness =>
-  getOrInsert(machineDefaults, system, () => ({
-    weak: [...new Set(system.actions.map(({ label }) => actionNameOf(label)))],
-  }))
+  getOrInsert(machineDefaults, system, () => ({ weak: defaultFairNames(system.actions) }))
 
 /** The fairness that a property declares, or else the default for its kind of model. An inherited one gains the added timers. */
 export function fairnessOf(
@@ -46,16 +49,24 @@ export function fairnessOf(
 
 const actionNameOf = (label: string): string => label.replace(/\(.*$/s, '')
 
-/** `label` is an action with its arguments. */
-export const actionFairnessLabel = (label: string): FairnessLabel => ({
-  kinds: [...new Set([actionNameOf(label), label, actionWords(label)])],
-  name: actionWords(label),
-  isBounded: false,
-  isInevitable: label === START,
-})
+/** A step such as `relay.Poll(r1)` also has the names of its process, `relay` and `relay(r1)`, and those of the blocks around it. */
+export function actionFairnessLabel({ label, origin }: Pick<ActionInstance, 'label' | 'origin'>): FairnessLabel {
+  const parameters = label.slice(actionNameOf(label).length)
+  const labels = [label, ...(origin?.groups ?? []).map((group) => group + parameters)]
+  return {
+    kinds: [...new Set(labels.flatMap((each) => [actionNameOf(each), each, actionWords(each)]))],
+    name: actionWords(label),
+    isBounded: false,
+    isInevitable: label === START,
+  }
+}
 
-function describeEvent({ messages, cluster, native }: System, event: number): FairnessLabel {
-  if (native !== undefined) return actionFairnessLabel((messages.bodyOf(operandOf(event)) as ActionMessage).label)
+function describeEvent(system: System, event: number): FairnessLabel {
+  const { messages, cluster, native } = system
+  if (native !== undefined) {
+    const { label } = messages.bodyOf(operandOf(event)) as ActionMessage
+    return actionFairnessLabel(machineOf(system).system.actions.find((each) => each.label === label) ?? { label })
+  }
   const kind: string = KINDS[kindOf(event)]!.name
   // A step that has begun goes on under the fairness of any kind of step.
   if (kind === 'proceed') return { kinds: [kind, ...STEPS], name: kind, isBounded: false }

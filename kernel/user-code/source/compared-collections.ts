@@ -2,7 +2,8 @@
  * Finds the sets and functions of a machine that are compared by identity. An operator leaves no trace at run time, so this reads
  * the source. A finding prevents a pass, so a value counts only if it can be traced to a variable of the machine.
  */
-import { bindingOf, initialValueOf } from './bindings.js'
+import type { SourceLocation } from '../../base/errors.js'
+import { bindingOf, initialValueOf, isAssignee, referencesTo } from './bindings.js'
 import type { LocatedSlip } from './property-lint.js'
 import {
   calleeNameOf,
@@ -13,6 +14,7 @@ import {
   nodesWithin,
   returnedBy,
   type SyntaxNode,
+  stringOf,
 } from './tree.js'
 import { callsOf, type UsedCode } from './used-code.js'
 
@@ -24,7 +26,8 @@ type Variables = ReadonlyMap<string | undefined, CollectionKind>
 type ValueKind = CollectionKind | 'state'
 
 /** The options and functions whose callbacks get a configuration or some other value, and not the state. */
-const TAKES_NO_STATE = /^(variables|init|actions|constraint|symmetric|only|refuted|expectation|forEach|forSome)$/
+const TAKES_NO_STATE =
+  /^(variables|init|actions|processes|locals|constraint|symmetric|only|refuted|expectation|forEach|forSome)$/
 const TAKES_STATE = /^(always|sometimes|eventually(Always)?|leadsTo|everyStep|refines|since)$/
 
 export function findComparedCollections(code: UsedCode, variables: Variables): LocatedSlip[] {
@@ -39,6 +42,30 @@ export function findComparedCollections(code: UsedCode, variables: Variables): L
     const problem = `${operator} compares a ${what} by identity, not by its contents`
     return { problem, advice: `use ${fix}`, location: code.chain.locate(node.parent) }
   })
+}
+
+/** Lists the strings that an entry of a function is compared with, such as `'Wait'` in `at.get(id) === 'Wait'`. */
+export function findComparedStrings(code: UsedCode, variable: string): { text: string; location: SourceLocation }[] {
+  const finder = new ComparisonFinder(code, new Map([[variable, 'function']]))
+  const isEntry = (node: SyntaxNode): boolean => {
+    const binding = bindingOf(node)
+    const call = binding === undefined || referencesTo(binding).some(isAssignee) ? node : initialValueOf(binding)
+    return calleeNameOf(call) === 'get' && finder.kindOf(call!.callee!.object) === 'function'
+  }
+  return code.nodes.flatMap((node) => {
+    const others = comparedWith(node).filter((other) => stringOf(other) !== undefined)
+    if (others.length === 0 || !isEntry(node)) return []
+    return others.map((other) => ({ text: stringOf(other)!, location: code.chain.locate(other!) }))
+  })
+}
+
+/** What an operator, a `switch` or the `includes` of an array compares a node with. */
+function comparedWith(node: SyntaxNode): (SyntaxNode | undefined)[] {
+  const { role, parent } = node
+  if (role === 'SwitchStatement.discriminant') return (parent.cases as SyntaxNode[]).map(({ test }) => test)
+  if (role !== 'CallExpression.arguments' || calleeNameOf(parent) !== 'includes') return [comparandOf(node)]
+  const list = parent.callee!.object
+  return (initialValueOf(bindingOf(list)) ?? list)?.elements ?? []
 }
 
 class ComparisonFinder {

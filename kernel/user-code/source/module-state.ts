@@ -199,6 +199,6 @@ function isOnlyTested(node: SyntaxNode): boolean {
   return other?.raw === 'null' || /^(!|in|typeof)$/.test(read.parent.operator ?? '') || read.role.endsWith('.test')
 }
 
-/** The configuration is a member of a context or a view, and the parameter of a machine's `actions`. */
+/** The configuration is a member of a context or a view, and the parameter of a machine's `actions` and `processes`. */
 const isConfig = ({ parameter, path }: CallInput): boolean =>
-  path[0] === 'config' || keyName(parameter.parent.parent) === 'actions'
+  path[0] === 'config' || /^(actions|processes)$/.test(keyName(parameter.parent.parent) ?? '')

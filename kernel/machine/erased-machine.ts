@@ -1,0 +1,40 @@
+/** A machine's definition as the kernel runs it: without types, and with its processes translated to variables and actions. */
+import type { SourceLocation } from '../base/errors.js'
+import type { Variables } from './domains.js'
+
+export interface ErasedMachine {
+  readonly configs: Readonly<Record<string, object>>
+  readonly variables: (config: never) => Variables
+  readonly symmetric?: (config: never) => readonly (readonly string[])[]
+  readonly init: (config: never) => object
+  readonly constraint?: (config: never) => (state: never) => boolean
+  readonly actions: (config: never) => Readonly<Record<string, ErasedAction>>
+  /** Present if the machine has processes. */
+  readonly translation?: (config: never) => ProcessTranslation
+}
+
+export type ErasedStep = (state: never) => unknown
+export type ErasedAction =
+  | ErasedStep
+  | { readonly values: readonly unknown[]; readonly body: (value: never) => ErasedAction }
+
+/** Relates the variables and actions of one configuration to the processes that they were generated from. */
+export interface ProcessTranslation {
+  /** The function that the user wrote. */
+  readonly init: ErasedMachine['init']
+  readonly locals: readonly string[]
+  /** The values that `at` is declared to have. */
+  readonly labels: readonly string[]
+  /** Returns `undefined` for a plain action. */
+  originOf(action: string, parameters: readonly unknown[]): ActionOrigin | undefined
+}
+
+/** A step or a fault of a process. */
+export interface ActionOrigin {
+  /** The process and the blocks around a step, outermost first, such as `relay` and `relay.Publish`. A fault has none. */
+  readonly groups: readonly string[]
+  /** The function that the user wrote. */
+  readonly code: ErasedStep
+  /** Reads the source, which is slow. */
+  locate(): SourceLocation | undefined
+}
