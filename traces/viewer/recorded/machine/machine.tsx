@@ -3,12 +3,13 @@
 import { type Signal, signal } from '@preact/signals'
 import { useEffect, useMemo } from 'preact/hooks'
 import { actionWords } from '../../../machine/action-words.js'
+import { movesBetween, withoutPositions } from '../../../machine/positions.js'
 import type { MachinePage } from '../../../report/space.js'
 import { SCRIPT_WORDS } from '../../../script-words.js'
 import type { Sign } from '../../help-dialog.js'
 import { Code, Heading, useSources } from '../../panels/code.js'
 import { ChangeList, ValueOutline } from '../../panels/value.js'
-import { differences } from '../../state/diff.js'
+import { type Difference, differences } from '../../state/diff.js'
 import { sourcesAt } from '../../state/sources.js'
 import { type Tree, treeOf } from '../../state/tree.js'
 import { DataTable, Scroller } from '../../tables.js'
@@ -20,6 +21,7 @@ const SCRIPT_VERDICTS = { followed: 'valid', impossible: 'invalid', undecided: '
 export function MachineScreen({ page, frame }: { page: MachinePage; frame: PageFrame }) {
   const step = useMemo(() => signal(page.steps.length - 1), [page])
   const trees = useMemo(() => page.steps.map(({ state }) => treeOf(state)), [page])
+  const data = useMemo(() => page.steps.map(({ state }) => treeOf(withoutPositions(state))), [page])
   useEffect(() => restoreStep(step, page), [step, page])
   const last = page.steps.length - 1
   const goTo = (to: number) => () => {
@@ -83,9 +85,12 @@ export function MachineScreen({ page, frame }: { page: MachinePage; frame: PageF
                   <td class="value">{isolatedText(actionWords(page.steps[i]!.action ?? 'start'))}</td>
                   <td>
                     {frame.isTable.value || i === 0 ? (
-                      <ValueOutline tree={trees[i]!} />
+                      <ValueOutline tree={(frame.isTable.value ? trees : data)[i]!} />
                     ) : (
-                      <ChangeList found={differences(trees[i - 1]!, trees[i]!)} />
+                      <StepChanges
+                        found={differences(data[i - 1]!, data[i]!)}
+                        moves={movesBetween(page.steps[i - 1]!.state, page.steps[i]!.state)}
+                      />
                     )}
                     {page.steps[i]!.details?.map((text) => (
                       <p key={text} class="aside">
@@ -124,6 +129,12 @@ export function MachineScreen({ page, frame }: { page: MachinePage; frame: PageF
       </main>
     </PageLayout>
   )
+}
+
+/** The name of a step shows where its process was, so its move is told only if no data changes. */
+function StepChanges({ found, moves }: { found: readonly Difference[]; moves: readonly string[] }) {
+  if (found.length > 0 || moves.length === 0) return <ChangeList found={found} />
+  return <p class="aside">{isolatedText(moves.join(', '))}</p>
 }
 
 export function VariableList({ before, state }: { before: Tree | undefined; state: Tree }) {
