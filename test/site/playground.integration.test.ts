@@ -339,3 +339,16 @@ test.each([
   await press(page, 'Check')
   await expectSound()
 })
+
+test('a machine with processes is checked, and its page names their steps', { tags: ['long'] }, async () => {
+  const source = machineWith('s.level < 2')
+    .replace('{ machine }', '{ machine, sequence }')
+    .replace(
+      /actions: .*/,
+      'processes: () => ({ pump: sequence({ steps: { Prime: () => ({}), Fill: () => ({ level: 2 }) } }) }),',
+    )
+  const { page, complaints } = await open(source)
+  expect((await press(page, 'Prove')).report).toMatch(/pump\.Fill +level 0→2/)
+  await page.frameLocator('iframe[title]').last().getByText('pump goes to Fill').first().waitFor()
+  expect(complaints).toEqual([])
+})

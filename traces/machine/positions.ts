@@ -1,5 +1,5 @@
 /** Tells the positions of a machine's processes from its data, given only its states. */
-import { canonicalText, type Json } from '../../kernel/index.js'
+import type { Json } from '../../kernel/index.js'
 import { BLOCK_VARIABLE, LABEL_VARIABLE } from '../../kernel/machine-adapter/internal.js'
 import { valueWords } from '../render/words/value.js'
 
@@ -15,7 +15,7 @@ export function movesBetween(before: StateJson | undefined, now: StateJson): str
   if (now[BLOCK_VARIABLE] === undefined) return []
   return pairsOf(now, LABEL_VARIABLE).flatMap(([id, label]) => {
     const entryIn = (state: StateJson | undefined, variable: string): Json | undefined =>
-      pairsOf(state, variable).find(([key]) => canonicalText(key) === canonicalText(id))?.[1]
+      pairsOf(state, variable).find(([key]) => JSON.stringify(key) === JSON.stringify(id))?.[1]
     const [process, earlier] = [valueWords(id), entryIn(before, LABEL_VARIABLE)]
     if (earlier === label)
       return entryIn(before, BLOCK_VARIABLE) === entryIn(now, BLOCK_VARIABLE) ? [] : `${process} continues in ${label}`

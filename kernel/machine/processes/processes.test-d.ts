@@ -17,7 +17,7 @@ const worker = sequence({
     Inline: [{ Inner: ({ seen }) => ({ seen: seen + 1, goto: 'Inner' }) }],
   },
 })
-const solo = sequence({ steps: { Only: ({ at }) => at.get(worker, 'a') === 'Shared' && {} } })
+const solo = sequence({ steps: { Only: ({ at }) => at.of(worker, 'a') === 'Shared' && {} } })
 
 const typed = machine({
   name: 'typed',
@@ -34,7 +34,7 @@ const typed = machine({
       for: [1, 2],
       locals: (self) => [{ next: self + 1 }, { next: 0 }],
       steps: {
-        Wait: ({ at, next }) => (!isCareful || at.get(solo) === 'done') && { next: next + 1 },
+        Wait: ({ at, next }) => (!isCareful || at.of(solo) === 'done') && { next: next + 1 },
         Follow: ({ at }) => at.get<'Only'>('solo') === 'Only' && {},
       },
     }),
@@ -81,11 +81,11 @@ export const inSteps = sequence({
     // @ts-expect-error a misspelt label of the same kind of process
     OwnLabel: ({ at }) => at.get('y') === 'Jmup' && {},
     // @ts-expect-error the id of another kind of process
-    OtherId: ({ at }) => at.get(worker, 'x') === 'Read' && {},
+    OtherId: ({ at }) => at.of(worker, 'x') === 'Read' && {},
     // @ts-expect-error a label that the other process does not have
-    OtherLabel: ({ at }) => at.get(solo) === 'Read' && {},
+    OtherLabel: ({ at }) => at.of(solo) === 'Read' && {},
     // @ts-expect-error that sequence has several processes
-    NoId: ({ at }) => at.get(worker) === 'Read' && {},
+    NoId: ({ at }) => at.of(worker) === 'Read' && {},
   },
 })
 

@@ -104,7 +104,8 @@ export class ProcessActions {
     for (const name of ['config', ...this.surroundings.shared]) define(name, () => variables[name])
     for (const name of this.process.locals) define(name, () => variables[name]!.get(this.self))
     const at = Object.freeze({
-      get: (process: unknown, ...id: unknown[]) => variables[LABEL_VARIABLE]!.get(this.#idOf(process, id)),
+      get: (id: unknown) => variables[LABEL_VARIABLE]!.get(id),
+      of: (sequence: unknown, id?: unknown) => variables[LABEL_VARIABLE]!.get(this.#idIn(sequence, id)),
       get keys() {
         return variables[LABEL_VARIABLE]!.keys
       },
@@ -114,14 +115,14 @@ export class ProcessActions {
     return Object.freeze(state)
   }
 
-  /** `at.get` takes an id, or else a sequence and one of its ids. */
-  #idOf(given: unknown, id: readonly unknown[]): unknown {
-    const named = this.surroundings.processes.filter(({ definition }) => definition === given)
-    if (named.length === 0) return given
-    if (id.length > 0) return id[0]
+  /** Returns the process that the arguments of `at.of` name. */
+  #idIn(sequence: unknown, id: unknown): unknown {
+    const named = this.surroundings.processes.filter(({ definition }) => definition === sequence)
+    if (named.length === 0)
+      throw new TypeError('expected at.of to be given a sequence that `processes` returns; for an id, use at.get')
     const ids = named.flatMap((each) => each.ids)
-    if (ids.length === 1) return ids[0]
-    throw new TypeError(`expected one of the ids of ${named[0]!.name} as the second argument of at.get, got none`)
+    if (id !== undefined || ids.length === 1) return id ?? ids[0]
+    throw new TypeError(`expected an id of ${named[0]!.name} as the second argument of at.of, got none`)
   }
 }
 

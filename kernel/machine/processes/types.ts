@@ -11,8 +11,8 @@ export interface SequentialProcess<Locals = object, Id = unknown, Label = string
 /** `at` as a step reads it: the label of the step that each process takes next. */
 interface Positions<Id, Label> {
   /** Of a process of another kind, given by the result of its `sequence`, and by its id if that has `for`. */
-  get<OtherLabel>(process: SequentialProcess<object, never, OtherLabel>): OtherLabel | 'done'
-  get<OtherId, OtherLabel>(
+  of<OtherLabel>(process: SequentialProcess<object, never, OtherLabel>): OtherLabel | 'done'
+  of<OtherId, OtherLabel>(
     process: SequentialProcess<object, OtherId, OtherLabel>,
     id: NoInfer<OtherId>,
   ): OtherLabel | 'done'

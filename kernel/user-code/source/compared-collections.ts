@@ -50,7 +50,7 @@ export function findComparedStrings(code: UsedCode, variable: string): { text: s
   const isEntry = (node: SyntaxNode): boolean => {
     const binding = bindingOf(node)
     const call = binding === undefined || referencesTo(binding).some(isAssignee) ? node : initialValueOf(binding)
-    return calleeNameOf(call) === 'get' && finder.kindOf(call!.callee!.object) === 'function'
+    return /^(get|of)$/.test(calleeNameOf(call)) && finder.kindOf(call!.callee!.object) === 'function'
   }
   return code.nodes.flatMap((node) => {
     const others = comparedWith(node).filter((other) => stringOf(other) !== undefined)
