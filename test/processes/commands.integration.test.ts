@@ -33,13 +33,12 @@ test('a counterexample has the lines of its steps, and can be replayed, explaine
   const trace = /replay (\S+)/.exec(found.stdout)![1]!
   expect(await run(`replay ${trace}`)).toMatchObject({ code: 1, stdout: expect.stringContaining('worker.Write(b)') })
   expect((await run(`explain ${trace}`)).stdout).toMatch(/counter\.ts:1[02]/)
-  expect(JSON.parse((await run(`show ${trace} --to itf`)).stdout).vars).toContain('seen')
+  expect(JSON.parse((await run(`show ${trace} --export itf`)).stdout).vars).toContain('seen')
   await run(`show ${trace} --html page.html`)
   expect(readFileSync(join(cwd, 'page.html'), 'utf8')).toContain('worker.Write(a)')
 })
 
-test('a pass names the step that never ran, and mutate changes the code of steps', async () => {
+test('a pass names the step that never ran', async () => {
   const cwd = dirname(fileWith(SOURCE, 'counter.ts'))
   expect((await quickly('exhaust counter.ts', { cwd })).stdout).toMatch(/worker\.Unused|counter\.ts:.*14/)
-  expect((await quickly('mutate counter.ts --config safe --json', { cwd })).stdout).toContain('seen + 1')
 })

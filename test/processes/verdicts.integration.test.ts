@@ -81,7 +81,7 @@ describe('the guards', () => {
       processes: () => {
         let attempts = 0
         const Save = () =>
-          choose('ok', [true, false]) ? { n: 1 } : ++attempts === 300 ? { n: 3 } : { goto: 'start' as const }
+          choose('ok', [true, false]) ? { n: 1 } : ++attempts === 3 ? { n: 3 } : { goto: 'start' as const }
         return { p: sequence({ steps: { Save } }) }
       },
     })
@@ -133,7 +133,7 @@ test('a trace shows data, and a move only if nothing else changes', async () => 
 
 test('symmetry over the ids merges states, also inside a block', () => {
   const suite = machineSuite(lock, [always('exclusive', ({ at }) => THREADS.some((id) => at.get(id) !== 'Critical'))])
-  expect([false, true].map((symmetry) => exhaustMachine(suite, { symmetry }).distinct)).toEqual([12, 7])
+  expect([false, true].map((symmetry) => exhaustMachine(suite, { reductions: { symmetry } }).set.size)).toEqual([12, 7])
 })
 
 test('a constraint can bound a local', () => {
@@ -145,7 +145,7 @@ test('a constraint can bound a local', () => {
       ({ i }) =>
         i.get('p') < 5,
   })
-  expect(exhaustMachine(machineSuite(counter, [])).distinct).toBe(5)
+  expect(exhaustMachine(machineSuite(counter, [])).set.size).toBe(5)
 })
 
 test('processes can refine processes', () => {

@@ -349,6 +349,6 @@ test('a machine with processes is checked, and its page names their steps', { ta
     )
   const { page, complaints } = await open(source)
   expect((await press(page, 'Prove')).report).toMatch(/pump\.Fill +level 0→2/)
-  await page.frameLocator('iframe[title]').last().getByText('pump goes to Fill').first().waitFor()
+  await page.frameLocator('#diagram iframe').getByText('pump goes to Fill').first().waitFor()
   expect(complaints).toEqual([])
 })
