@@ -160,7 +160,11 @@ test('processes can refine processes', () => {
   })
   const verdictIf = (hides: boolean) => {
     const suite = machineSuite(twice, [
-      refines(once, ({ n }) => ({ n: hides && n === 1 ? 0 : n, votes: [], at: n === 2 ? 'done' : 'Set' })),
+      refines(once, ({ n }) => ({
+        n: hides && n === 1 ? 0 : n,
+        votes: [],
+        at: n === 2 ? ('done' as const) : ('Set' as const),
+      })),
     ])
     return exhaustMachine(suite).properties[0]!.verdict
   }

@@ -14,6 +14,7 @@ const worker = sequence({
     Switch: () => ({ mode: 'off', goto: 'Wait' }),
     Wait: ({ at }) => at.get('b') === 'done' && [{}, { goto: 'start' }],
     Shared: block,
+    Mapped: [0, 1].map((i) => ({ Test: ({ n }) => n === i && { mode: 'on' } })),
     Inline: [{ Inner: ({ seen }) => ({ seen: seen + 1, goto: 'Inner' }) }],
   },
 })

@@ -122,7 +122,7 @@ describe('a process', () => {
 
 const untyped = sequence as (definition: object) => object
 const idle = { Idle: () => ({}) }
-type Untyped = Readonly<Record<string, never>>
+type Untyped = Readonly<Record<'n' | 'sen', number>>
 
 const elsewhere = [
   {

@@ -16,12 +16,12 @@ interface Positions<Id, Label> {
     process: SequentialProcess<object, OtherId, OtherLabel>,
     id: NoInfer<OtherId>,
   ): OtherLabel | 'done'
+  /** Of a process of the same kind. */
+  get(id: Id): Label | 'done'
   /** Of any process, with its labels as the type argument. The compiler cannot infer two sequences that name each other. */
   get<OtherLabel extends string = never>(
     id: [OtherLabel] extends [never] ? never : unknown,
   ): NoInfer<OtherLabel> | 'done'
-  /** Of a process of the same kind. */
-  get(id: Id): Label | 'done'
 }
 
 type StepState<V, Locals, Id, Label> = Reading<V> &
@@ -40,9 +40,20 @@ type ProcessStep<V, Locals, Id, Label, Target = Label> = (
   state: StepState<V, Locals, Id, Label>,
 ) => false | StepOutcome<V, Locals, Target> | readonly StepOutcome<V, Locals, Target>[]
 
+/** The compiler types a call such as `KEYS.map(…)` before the process around it, whose labels are then `never`. */
+type IfKnown<Label, T, Default> = [Label] extends [never] ? Default : T
+
+type InnerStep<V, Locals, Id, Label> = ProcessStep<
+  V,
+  IfKnown<Label, Locals, object>,
+  IfKnown<Label, Id, unknown>,
+  IfKnown<Label, Label, string>,
+  string
+>
+
 /** Groups of steps that take the place of one step, in order. Each group has its own labels. */
 export type StepBlock<V, Locals, Id, Label = string> = readonly {
-  readonly [label: string]: ProcessStep<V, Locals, Id, Label, string> | StepBlock<V, Locals, Id, Label>
+  readonly [label: string]: InnerStep<V, Locals, Id, Label> | StepBlock<V, Locals, Id, Label>
 }[]
 
 export interface SequenceDefinition<V, Locals, Id, Label extends string> {
@@ -101,9 +112,11 @@ type LocalValue<Locals, Local> = Locals extends unknown ? Locals[Local & keyof L
 /** The variables that the processes `P` add: `at`, and one for each local. */
 export type ProcessVariables<P> = [keyof P] extends [never]
   ? unknown
-  : { readonly at: Each<IdsOf<P, keyof P>, Known<P, keyof P>['label'] | 'done'> } & {
-      readonly [Local in LocalNames<P>]: Each<
-        IdsOf<P, OwnersOf<P, Local>>,
-        LocalValue<Known<P, OwnersOf<P, Local>>['locals'], Local>
-      >
-    }
+  : string extends keyof P
+    ? unknown
+    : { readonly at: Each<IdsOf<P, keyof P>, Known<P, keyof P>['label'] | 'done'> } & {
+        readonly [Local in LocalNames<P>]: Each<
+          IdsOf<P, OwnersOf<P, Local>>,
+          LocalValue<Known<P, OwnersOf<P, Local>>['locals'], Local>
+        >
+      }
