@@ -12,7 +12,10 @@ const { machine } = variables(() => ({ n: oneOf(...range(0, 99)), seen: subsetOf
 type Definition = Parameters<typeof machine>[0]
 const start = { n: 0, seen: [] }
 
-function protocol(actions: ReturnType<Definition['actions']>, init: ReturnType<Definition['init']> = start) {
+function protocol(
+  actions: ReturnType<NonNullable<Definition['actions']>>,
+  init: ReturnType<Definition['init']> = start,
+) {
   const made = machine({ name: 'counter', configs: { only: {} }, init: () => init, actions: () => actions })
   return suiteOf(machineSuite(made, [always('anything', () => true)])).protocol
 }
