@@ -21,6 +21,7 @@ import {
   type SystemOptions,
 } from '../../kernel/index.js'
 import { MachineSystem } from '../../kernel/machine/index.js'
+import { ImpureCall } from '../../kernel/machine-adapter/internal.js'
 import { findPropertyVariables } from '../../kernel/user-code/source/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { ofMachine } from '../../properties/internal.js'
@@ -150,6 +151,8 @@ function makeDirectRuns(
   // The check itself reports an error better, and with the violations before it. But impure code may fail only once.
   if (failure !== undefined && new Comparison(properties, compared).run(createModel, steps)?.at !== failure.at)
     throw failure.error
+  // A search makes fewer calls than these runs, and may never notice it.
+  if (failure?.error instanceof ImpureCall) comparison.noteImpureCall(failure.error)
   comparison.noteOutsideReads(protocol)
   comparison.noteSourceDoubts(doubtsOfConstantTests(properties))
   // The check itself reports a machine that cannot be set up.
@@ -222,6 +225,10 @@ class Comparison {
     const news = doubts.filter(({ properties }) => !properties.every((each) => this.#impure.has(each)))
     this.#warnings.push(...news.map(({ warning }) => warning))
     this.#fallbackDoubts.push(...news)
+  }
+
+  noteImpureCall({ message }: ImpureCall): void {
+    this.#fallbackDoubts.push({ properties: this.properties, gap: unknownVerdict('undecided', message) })
   }
 
   noteMachine(system: MachineSystem): void {

@@ -23,8 +23,11 @@ const PURITY_CHECK_INTERVAL = 16
 export const isPurityCheckDue = (calls: number): boolean =>
   calls <= PURITY_CHECK_FIRST || calls % PURITY_CHECK_INTERVAL === 0
 
+/** Two calls in equal states disagreed. Whether that happens again depends on how often the function is called. */
+export class ImpureCall extends ModelError {}
+
 export const impurityError = (location: string) =>
-  new ModelError(location, 'it is impure: in equal states it read different variables, or gave different results')
+  new ImpureCall(location, 'it is impure: in equal states it read different variables, or gave different results')
 
 export class GuardedCalls {
   /** Number of calls, excluding the repeats for the purity check. */
