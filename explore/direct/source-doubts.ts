@@ -3,7 +3,8 @@ import { getOrInsert } from '../../kernel/base/index.js'
 import { declarationOf, locationSuffix, type ModelWarning, makeWarning } from '../../kernel/guards/index.js'
 import { type AnyProtocol, modelKind, unknownNameError } from '../../kernel/index.js'
 import type { MachineSystem } from '../../kernel/machine/index.js'
-import { LABEL_VARIABLE, translationOf } from '../../kernel/machine-adapter/internal.js'
+import { LABEL_VARIABLE } from '../../kernel/machine/processes/index.js'
+import { translationOf } from '../../kernel/machine-adapter/internal.js'
 import {
   type CodePart,
   type CollectionKind,

@@ -1,6 +1,6 @@
 /** Tells the positions of a machine's processes from its data, given only its states. */
 import type { Json } from '../../kernel/index.js'
-import { BLOCK_VARIABLE, LABEL_VARIABLE } from '../../kernel/machine-adapter/internal.js'
+import { BLOCK_VARIABLE, LABEL_VARIABLE } from '../../kernel/machine/processes/index.js'
 import { valueWords } from '../render/words/value.js'
 
 type StateJson = { readonly [variable: string]: Json }

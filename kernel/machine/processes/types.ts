@@ -110,7 +110,7 @@ type OwnersOf<P, Local> = { [Name in keyof P]: Local extends keyof Known<P, Name
 type LocalValue<Locals, Local> = Locals extends unknown ? Locals[Local & keyof Locals] : never
 
 /** The variables that the processes `P` add: `at`, and one for each local. */
-export type ProcessVariables<P> = [keyof P] extends [never]
+export type AddedVariables<P> = [keyof P] extends [never]
   ? unknown
   : string extends keyof P
     ? unknown
