@@ -21,6 +21,7 @@ import {
   type SystemOptions,
 } from '../../kernel/index.js'
 import { MachineSystem } from '../../kernel/machine/index.js'
+import { ImpureCall } from '../../kernel/machine-adapter/internal.js'
 import { findPropertyVariables } from '../../kernel/user-code/source/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { ofMachine } from '../../properties/internal.js'
@@ -42,6 +43,7 @@ import { DirectProtocol } from './direct-protocol.js'
 import { endsWithObligation } from './obligations.js'
 import { findOutsideReads } from './outside-state.js'
 import {
+  checkComparedLabels,
   doubtsOfComparedCollections,
   doubtsOfConstantTests,
   doubtsOfStatefulWrites,
@@ -149,6 +151,8 @@ function makeDirectRuns(
   // The check itself reports an error better, and with the violations before it. But impure code may fail only once.
   if (failure !== undefined && new Comparison(properties, compared).run(createModel, steps)?.at !== failure.at)
     throw failure.error
+  // A search makes fewer calls than these runs, and may never notice it.
+  if (failure?.error instanceof ImpureCall) comparison.noteImpureCall(failure.error)
   comparison.noteOutsideReads(protocol)
   comparison.noteSourceDoubts(doubtsOfConstantTests(properties))
   // The check itself reports a machine that cannot be set up.
@@ -223,7 +227,12 @@ class Comparison {
     this.#fallbackDoubts.push(...news)
   }
 
+  noteImpureCall({ message }: ImpureCall): void {
+    this.#fallbackDoubts.push({ properties: this.properties, gap: unknownVerdict('undecided', message) })
+  }
+
   noteMachine(system: MachineSystem): void {
+    checkComparedLabels(system, this.properties)
     this.noteSourceDoubts(doubtsOfComparedCollections(system, this.properties))
     this.#unstatedFairness = findUnstatedFairness(system, this.properties)
   }
