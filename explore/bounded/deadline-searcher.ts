@@ -1,11 +1,13 @@
 /** One search, or one batch of random runs, with a clock that goes beyond the declared horizon. */
+import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, type Run, System, type SystemOptions } from '../../kernel/index.js'
 import { findDeadlines } from '../../kernel/internal.js'
 import { buildCluster, ReductionError } from '../../kernel/system/index.js'
 import { CatchUpError, CatchUpLimit, type ExtendedClock } from '../../kernel/system/time/index.js'
 import type { AnyProperty } from '../../properties/index.js'
-import type { Trace } from '../../traces/index.js'
+import { replayTrace, systemOf, type Trace } from '../../traces/index.js'
 import { shrunkTrace } from '../counterexamples/counterexample.js'
+import { buildWitness } from '../counterexamples/witness.js'
 import { exhaustVerdictOf } from '../exhaustive/explicit/conclude.js'
 import type { Reductions } from '../exhaustive/explicit/reduction/index.js'
 import type { SearchReport } from '../exhaustive/explicit/search-report.js'
@@ -22,8 +24,11 @@ import { lastTickAt, leapingRun } from './leaps.js'
 
 /** What was checked with one later horizon. */
 export interface DeadlineSearch {
-  /** Where time stops: at every tick, only around the deadlines, or after leaps of random lengths. `none` only says why no search went further. */
-  readonly stops: 'every tick' | 'deadlines' | 'random' | 'none'
+  /**
+   * Where time stops: at every tick, only around the deadlines, after leaps of random lengths, or after a few very long ones. `none` only
+   * says why no search went further.
+   */
+  readonly stops: 'every tick' | 'deadlines' | 'random' | 'long leaps' | 'none'
   readonly horizon: number
   readonly states: number
   /** Whether it visited every state up to its horizon, which takes a clock that stops at every tick. */
@@ -45,24 +50,32 @@ export interface DeadlineSearch {
   readonly missedDeadline?: number
 }
 
-export interface LateViolation {
+/** A run that violates a property, or reaches a `sometimes`. */
+export interface LateWitness {
   readonly trace: Trace
   /** The error that the property threw instead of returning `false`. */
   readonly threw?: string | undefined
 }
 
 export interface DeadlineFindings extends DeadlineSearch {
-  readonly violations: readonly LateViolation[]
+  readonly witnesses: readonly LateWitness[]
 }
 
 export interface SearcherOptions {
   /** State limit of each search. */
   readonly states: number
   readonly seed: number
-  /** The names of the properties whose violation does not end the search for the others. */
+  /** The names of the properties whose violation does not end the search for the others. A `sometimes` never ends it. */
   readonly searchesPast: readonly string[]
   readonly modelFile: string | null
   readonly shouldStop: () => boolean
+}
+
+interface SearchEffort {
+  readonly states: number
+  readonly slowCallsMs: number
+  /** Set if the deadlines that the search meets are not wanted. */
+  readonly skipsDeadlines?: boolean
 }
 
 /** Up to this distance from the declared horizon, a search can stop at every tick, and any handler can catch up. */
@@ -90,9 +103,9 @@ export class DeadlineSearcher {
     this.declared = buildCluster(protocol, given).clock!.horizon
   }
 
-  endsSearch(violated: readonly string[]): boolean {
-    return violated.some((name) => !this.options.searchesPast.includes(name))
-  }
+  /** Whether a witness of this property ends the search for the others. */
+  readonly endsSearch = (property: AnyProperty): boolean =>
+    !isReachability(property) && !this.options.searchesPast.includes(property.name)
 
   /** Looks for deadlines in random runs within the horizon, until their second half shows no new kind of step that reads the clock. */
   discover(stepsMax: number): readonly number[] {
@@ -115,11 +128,21 @@ export class DeadlineSearcher {
 
   /** A breadth-first search. It proves something only if `time` has no leaps. */
   search(time: ExtendedClock, properties: readonly AnyProperty[]): DeadlineFindings {
+    return this.#searchReduced(time, properties, { states: this.options.states, slowCallsMs: SLOW_CALLS_MS.deadlines })
+  }
+
+  /** A breadth-first search of at most `states` states, with a clock that knows no deadline. */
+  searchLongLeaps(time: ExtendedClock, properties: readonly AnyProperty[], states: number): DeadlineFindings {
+    const effort = { states, slowCallsMs: SLOW_CALLS_MS.random, skipsDeadlines: true }
+    return { ...this.#searchReduced(time, properties, effort), stops: 'long leaps' }
+  }
+
+  #searchReduced(time: ExtendedClock, properties: readonly AnyProperty[], effort: SearchEffort): DeadlineFindings {
     try {
-      return this.#search(time, properties, { obsolete: true })
+      return this.#search(time, properties, effort, { obsolete: true })
     } catch (error) {
       // A declaration that messages are obsolete need not hold beyond the horizon.
-      if (error instanceof ReductionError) return this.#search(time, properties, {})
+      if (error instanceof ReductionError) return this.#search(time, properties, effort, {})
       throw error
     }
   }
@@ -168,11 +191,11 @@ export class DeadlineSearcher {
     const judge = new Judge(system)
     const found = new Map<AnyProperty, Run>()
     const isOver = (): boolean =>
-      this.endsSearch([...found.keys()].map((each) => each.name)) || this.options.shouldStop()
+      found.size === properties.length || [...found.keys()].some(this.endsSearch) || this.options.shouldStop()
     try {
       for (const run of runs) {
         for (const property of properties.filter((each) => !found.has(each))) {
-          const length = judge.failsAt(run, property)
+          const length = isReachability(property) ? judge.reachedAt(run, property) : judge.failsAt(run, property)
           if (length !== undefined) found.set(property, run.prefix(length))
         }
         if (isOver()) break
@@ -183,20 +206,25 @@ export class DeadlineSearcher {
     const { clock } = system.cluster
     clock!.reader.limit!.lift()
     const { facts } = diagnose(system, properties)
-    const violations = [...found].map(([property, run]) => this.#shrunk(run, property, judge))
-    return { ...UNSEARCHED, horizon: clock!.horizon, facts, violations }
+    const witnesses = [...found].map(([property, run]) => this.#shrunk(run, property, judge))
+    return { ...UNSEARCHED, horizon: clock!.horizon, facts, witnesses }
   }
 
-  #search(time: ExtendedClock, properties: readonly AnyProperty[], reductions: Reductions): DeadlineFindings {
+  #search(
+    time: ExtendedClock,
+    properties: readonly AnyProperty[],
+    effort: SearchEffort,
+    reductions: Reductions,
+  ): DeadlineFindings {
     const { protocol, options } = this
     const isEveryTick = time.leaps === undefined || time.leaps.length === 0
-    const catchUpLimit = isEveryTick ? undefined : this.#limitOf(SLOW_CALLS_MS.deadlines)
+    const catchUpLimit = isEveryTick ? undefined : this.#limitOf(effort.slowCallsMs)
     const search = searchOf(protocol, properties, {
       system: { ...this.given, ...time, catchUpLimit },
-      limits: { states: options.states },
+      limits: { states: effort.states },
       reductions,
       untilDecided: true,
-      findsDeadlines: true,
+      findsDeadlines: !effort.skipsDeadlines,
       // Only a proof needs to know that every run can finish.
       skipsProgress: !isEveryTick,
     })
@@ -204,6 +232,7 @@ export class DeadlineSearcher {
       const report = runUntilTooCostly(search, options.shouldStop)
       catchUpLimit?.lift()
       const verdicts = properties.map((property) => exhaustVerdictOf(property, report, null, undefined))
+      const passes = verdicts.filter(({ verdict, length }) => verdict === 'valid' && length === undefined)
       const isComplete = report.end === 'complete' && isEveryTick
       const isTrusted = isComplete && report.declarations.every(({ status }) => status !== 'assumed')
       return {
@@ -211,25 +240,32 @@ export class DeadlineSearcher {
         horizon: time.lastTick,
         states: report.distinct,
         isComplete,
-        proved: verdicts.flatMap((each) =>
-          isTrusted && each.verdict === 'valid' && !each.probedStates ? each.name : [],
-        ),
-        passed: verdicts.flatMap((each) => (each.verdict === 'valid' ? each.name : [])),
+        proved: passes.flatMap((each) => (isTrusted && !each.probedStates ? each.name : [])),
+        passed: passes.map(({ name }) => name),
         deadlines: report.deadlines ?? [],
         unfiredTimers: report.activity?.unfiredTimers ?? [],
         ...(report.end === 'complete' && { handlersNever: report.never.handlersNever }),
         facts: report.diagnostics?.facts ?? [],
-        violations: verdicts
-          .filter(({ verdict }) => verdict === 'invalid')
-          .map(({ name, reason }) => ({ trace: search.counterexample(name, options), threw: reason })),
+        witnesses: verdicts.flatMap(({ name, length, reason }, i) =>
+          length === undefined ? [] : this.#witnessOf(search.counterexample(name, options), properties[i]!, reason),
+        ),
       }
     } finally {
       search.release()
     }
   }
 
-  #shrunk(run: Run, property: AnyProperty, judge: Judge): LateViolation {
+  /** A search shrinks its counterexamples, but not its run to a `sometimes`, whose ticks can still be merged and shortened. */
+  #witnessOf(trace: Trace, property: AnyProperty, threw: string | undefined): LateWitness {
+    if (!isReachability(property) || threw !== undefined) return { trace, threw }
+    const system = systemOf(trace, this.protocol)
+    return this.#shrunk(replayTrace(trace, system), property, new Judge(system))
+  }
+
+  #shrunk(run: Run, property: AnyProperty, judge: Judge): LateWitness {
     const { modelFile, shouldStop } = this.options
+    if (isReachability(property))
+      return { trace: buildWitness(run, property, judge, { seed: null, run: null, modelFile, shouldStop }) }
     const origin = { seed: null, run: null, steps: run.length }
     const threw = judge.thrownAt(run, run.length, property)
     return { trace: shrunkTrace(run, property, judge, { origin, modelFile, shouldStop }), threw }

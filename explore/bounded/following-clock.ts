@@ -74,7 +74,7 @@ export class FollowingSearch {
 
   #leapsFrom(state: State, events: readonly number[]): number[] {
     const { system } = this
-    const ticksLeft = system.cluster.clock!.horizon - state[system.at.time]!
+    const ticksLeft = system.cluster.clock!.horizon - system.timeAt(state)
     const deadlines = [...events, ...withheldSteps(system, state)].map((event) =>
       this.#deadlines.ticksUntil(state, event),
     )
@@ -91,7 +91,7 @@ export class FollowingSearch {
     if ((this.#seen.get(key) ?? -1) >= timeouts) return false
     this.#seen.set(key, timeouts)
     this.states++
-    this.lastTick = Math.max(this.lastTick, state[at.time]!)
+    this.lastTick = Math.max(this.lastTick, this.system.timeAt(state))
     return true
   }
 }

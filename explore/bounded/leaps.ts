@@ -1,4 +1,4 @@
-/** The two clocks that leap: one that stops only around deadlines, for a search, and one that leaps at random. */
+/** The clocks that leap: one that stops only around deadlines, two that make a few very long leaps, and one that leaps at random. */
 import { EVENT, isQuiescent, kindOf, type Run, type State, type System } from '../../kernel/index.js'
 import { type ExtendedClock, TIME_MAX, tickEvent } from '../../kernel/system/time/index.js'
 import { type RandomSource, type Scheduler, schedulerDefault } from '../walks/schedulers/index.js'
@@ -17,22 +17,41 @@ export function timeAround(deadlines: Iterable<number>, declared: number, margin
   return { lastTick, leaps }
 }
 
-/** The longest leap of each group of random runs: 8 ticks, 64, and so on up to 2³⁰, which is twelve days in milliseconds. */
-export const LEAP_SCALES: readonly number[] = Array.from({ length: 10 }, (_, i) => 8 ** (i + 1))
+/**
+ * Only a known deadline takes a search beyond this tick, which is three years in milliseconds. A timestamp that is packed into one
+ * number with a 16-bit counter, as in a hybrid clock, is still exact here.
+ */
+const LAST_GUESSED_TICK = 100_000_000_000
+
+/** The longest leap of each group of random runs: 8 ticks, 64, and so on up to 2³⁶, which is two years in milliseconds. */
+export const LEAP_SCALES: readonly number[] = Array.from({ length: 12 }, (_, i) => 8 ** (i + 1))
+
+/** Enough for a value to be stored, to be moved to an older generation, and to be forgotten. */
+const LONG_LEAPS = 3
+
+/**
+ * A clock that stops at each tick up to `lastNearTick`, and then reaches `lastTick` in a few equal leaps. Any two of its times are either
+ * close or very far apart, so it passes an expiry between stored times without knowing its length.
+ */
+export function timeWithLongLeaps(lastNearTick: number, lastTick: number): Required<ExtendedClock> {
+  const ticks = Math.floor((lastTick - lastNearTick) / LONG_LEAPS)
+  const leaps = Array.from({ length: LONG_LEAPS }, (_, i) => [lastNearTick + i * ticks, ticks] as const)
+  return { lastTick: lastNearTick + LONG_LEAPS * ticks, leaps }
+}
 
 /** A run lasts for this many of its longest leaps. */
 const LEAPS_PER_RUN = 4
 
 export const lastTickAt = (scale: number, declared: number): number =>
-  Math.min(TIME_MAX, declared + LEAPS_PER_RUN * scale)
+  Math.min(LAST_GUESSED_TICK, declared + LEAPS_PER_RUN * scale)
 
 /** A random run in which three of four ticks are leaps, of up to `scale` ticks. */
 export function leapingRun(system: System, random: RandomSource, scale: number): Run {
-  const ticksLeft = (state: State): number => system.cluster.clock!.horizon - state[system.at.time]!
+  const ticksLeft = (state: State): number => system.cluster.clock!.horizon - system.timeAt(state)
   const begin: Scheduler['begin'] = (...given) => {
     const policy = schedulerDefault.begin(...given)
     // This fills the gap to the scale below.
-    const longest = scale >> random.nextInt(0, 2)
+    const longest = scale / 2 ** random.nextInt(0, 2)
     return {
       choose(state, steps, faults) {
         const event = policy.choose(state, steps, faults)

@@ -1,6 +1,6 @@
 /**
  * Searches the time beyond a clock's horizon. The horizon ends a search, but not time, so a violation there is one of the model.
- * There are four kinds of search, and each finds what the others miss:
+ * There are five kinds of search, and each finds what the others miss:
  *
  * 1. A search of every tick, past the near deadlines. Only this one extends a proof.
  * 2. Random runs with ever longer leaps. They need no deadline, so they also catch a comparison of two stored times. They rarely hit a
@@ -8,28 +8,34 @@
  * 3. A search whose clock stops only around each deadline, however far away. It follows the runs, which show how far the handlers can
  *    afford to leap.
  * 4. If that search is too large, or keeps revealing deadlines: searches whose clock leaps to the deadlines of each state's own steps.
+ * 5. After a complete search within the horizon: a search whose clock makes a few very long leaps. It finds an expiry between two stored
+ *    times that needs a rare order of steps, which the random runs miss.
  */
 import { type AnyProtocol, ModelError, type SystemOptions } from '../../kernel/index.js'
 import { buildCluster } from '../../kernel/system/index.js'
 import { CatchUpError, TIME_MAX } from '../../kernel/system/time/index.js'
 import type { AnyProperty } from '../../properties/index.js'
+import type { LedgerFact } from '../verdicts/ledger/index.js'
+import { factsOfDeadlineSearches } from './deadline-facts.js'
 import {
   type DeadlineFindings,
   type DeadlineSearch,
   DeadlineSearcher,
-  type LateViolation,
+  type LateWitness,
   NEAR_TICKS,
   type SearcherOptions,
   UNSEARCHED,
 } from './deadline-searcher.js'
 import { AT_DEADLINE, BEFORE_AND_AT_DEADLINE } from './following-clock.js'
-import { LEAP_SCALES, timeAround } from './leaps.js'
+import { LEAP_SCALES, timeAround, timeWithLongLeaps } from './leaps.js'
 
 /** Survives structured cloning. */
 export interface PastDeadlines {
   /** In ascending order of their horizons. */
   readonly searches: readonly DeadlineSearch[]
-  readonly violations: readonly LateViolation[]
+  readonly witnesses: readonly LateWitness[]
+  /** What both mean for the verdicts. */
+  readonly facts: readonly LedgerFact[]
 }
 
 export interface DeadlineRequest extends Omit<SearcherOptions, 'modelFile' | 'shouldStop'> {
@@ -51,8 +57,10 @@ const STEPS_PER_SCALE = 1_000
 const REACH_FACTOR = 64
 /** The most skew for which the clock makes further stops, on each side of a deadline. */
 const SKEW_STOPS_MAX = 2
+/** The states of each search with long leaps: a share of those of any other search here, and a limit. */
+const LONG_LEAP_STATES = { share: 1 / 3, max: 100_000 }
 
-/** `properties` are safety properties. Throws `ModelError` if a handler fails before any of them is violated. */
+/** `properties` are safety properties and `sometimes`. Throws `ModelError` if a handler fails before any of them is violated. */
 export function searchPastDeadlines(
   protocol: AnyProtocol,
   properties: readonly AnyProperty[],
@@ -64,20 +72,23 @@ export function searchPastDeadlines(
   const margin = 1 + (budgets.clock > 0 ? Math.min(clock!.skew, SKEW_STOPS_MAX) : 0)
   const later = new DeadlineProgress(new DeadlineSearcher(protocol, given, options), properties, options)
   const isNearProved = later.searchEveryTick()
-  const reach = later.leapAtRandom()
+  const { reached, reach } = later.leapAtRandom()
   later.searchAroundDeadlines(margin, isNearProved, reach)
+  later.searchLongLeaps(reached)
   later.noteMissedDeadline()
-  return { searches: later.searches.toSorted((a, b) => a.horizon - b.horizon), violations: later.violations }
+  const searches = later.searches.toSorted((a, b) => a.horizon - b.horizon)
+  const { witnesses } = later
+  return { searches, witnesses, facts: factsOfDeadlineSearches(properties, searches, witnesses) }
 }
 
 /** What has been searched and found so far. */
 class DeadlineProgress {
   readonly searches: DeadlineSearch[] = []
-  readonly violations: LateViolation[] = []
+  readonly witnesses: LateWitness[] = []
   /** Those of the steps within the horizon, in ascending order. */
   readonly #firstDeadlines: readonly number[]
   readonly #deadlines: Set<number>
-  /** The properties that are not violated yet. */
+  /** The properties that have no witness yet. */
   #open: readonly AnyProperty[]
   #isDecided = false
 
@@ -112,16 +123,16 @@ class DeadlineProgress {
     return true
   }
 
-  /** Returns the last tick at which the handlers are affordable. */
-  leapAtRandom(): number {
+  /** `reached` is the last tick of the runs. `reach` is the last one at which the handlers are likely to be affordable. */
+  leapAtRandom(): { readonly reached: number; readonly reach: number } {
     let reached = this.searcher.declared + NEAR_TICKS
     for (const scale of LEAP_SCALES) {
       if (this.#isOver) break
       const round = this.#add('the horizon', () => this.searcher.leap(scale, this.#open, STEPS_PER_SCALE))
-      if (round === undefined) return Math.min(TIME_MAX, REACH_FACTOR * reached)
+      if (round === undefined) return { reached, reach: Math.min(TIME_MAX, REACH_FACTOR * reached) }
       reached = round.horizon
     }
-    return TIME_MAX
+    return { reached, reach: TIME_MAX }
   }
 
   searchAroundDeadlines(margin: number, isNearProved: boolean, reach: number): void {
@@ -142,6 +153,19 @@ class DeadlineProgress {
     for (let batch = 0; batch < BATCHES && !this.#isOver; batch++) {
       const sample = () => searcher.sample(timeNow(), this.#open, options.steps / BATCHES, batch)
       if (this.#add(place(), sample) === undefined) return
+    }
+  }
+
+  /** If the states with the ticks of the horizon are too many, a clock that only leaps has far fewer, and so gets deeper. */
+  searchLongLeaps(lastTick: number): void {
+    const { searcher, options } = this
+    if (options.deadlines === undefined) return
+    const states = Math.min(LONG_LEAP_STATES.max, Math.ceil(LONG_LEAP_STATES.share * options.states))
+    for (const lastNearTick of new Set([searcher.declared, 0])) {
+      if (this.#isOver) return
+      const time = timeWithLongLeaps(lastNearTick, lastTick)
+      const round = this.#add('the horizon', () => searcher.searchLongLeaps(time, this.#open, states))
+      if (round === undefined || round.handlersNever !== undefined) return
     }
   }
 
@@ -170,13 +194,13 @@ class DeadlineProgress {
       this.#noteEnd({ slowHandler: error.handler })
       return undefined
     }
-    const { violations, ...search } = round
+    const { witnesses, ...search } = round
     this.searches.push(search)
-    this.violations.push(...violations)
+    this.witnesses.push(...witnesses)
     for (const tick of search.deadlines) this.#deadlines.add(tick)
-    const violated = violations.map(({ trace }) => trace.property.name)
-    this.#open = this.#open.filter(({ name }) => !violated.includes(name))
-    this.#isDecided = this.#open.length === 0 || this.searcher.endsSearch(violated)
+    const decided = this.#open.filter(({ name }) => witnesses.some(({ trace }) => trace.property.name === name))
+    this.#open = this.#open.filter((each) => !decided.includes(each))
+    this.#isDecided = this.#open.length === 0 || decided.some(this.searcher.endsSearch)
     return round
   }
 }

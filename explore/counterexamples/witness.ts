@@ -8,8 +8,9 @@ import type { Judge } from '../judging/judge.js'
 import { reachedTrace } from '../judging/recorded.js'
 
 interface WitnessOptions {
-  readonly seed: number
-  readonly run: number
+  /** Both are null unless the run is one of the numbered random runs. */
+  readonly seed: number | null
+  readonly run: number | null
   readonly modelFile: string | null
   readonly shouldStop?: () => boolean
 }

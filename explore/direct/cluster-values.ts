@@ -86,7 +86,7 @@ export class ClusterValues {
     return {
       ids,
       config: system.cluster.config,
-      time: stored[system.at.time] ?? 0,
+      time: system.timeAt(stored),
       isUp: (id: NodeId) => system.isUp(stored, this.#indexOf(id)),
       nodes,
       stateOf,

@@ -13,7 +13,7 @@ export function findSpentBudget(system: System, pattern: EventPattern, state: St
   const { budgets, clock } = system.cluster
   const { kind, spends } = definitionOf(pattern)
   if (kind === EVENT.tick && clock === null) return { text: 'the model has no clock' }
-  if (kind === EVENT.tick && state[system.at.time]! + Number(pattern.by ?? 1) > clock!.horizon)
+  if (kind === EVENT.tick && system.timeAt(state) + Number(pattern.by ?? 1) > clock!.horizon)
     return { text: `it lies beyond the clock's horizon, tick ${clock!.horizon}`, doubt: 'limit' }
   const name = spends.find((each) => system.budgetLeft(state, each) === 0)
   if (name === undefined) return undefined

@@ -15,7 +15,6 @@ import {
   timeoutEvent,
 } from '../../kernel/index.js'
 import { keptDeliveries, ticksUntilWork } from '../../kernel/internal.js'
-import { TIME_MAX } from '../../kernel/system/time/index.js'
 import { isListedInvocation, type Listing, openEntriesLeft } from '../../kernel/system/workload/index.js'
 
 export interface ContinuationOptions {
@@ -59,7 +58,7 @@ export class Continuation {
    */
   events(state: State, prefersWork = false): number[] {
     const { system } = this
-    const { cluster, locals, at } = system
+    const { cluster, locals } = system
     const steps: number[] = []
     const faults: number[] = []
     system.enabled(state, steps, faults)
@@ -73,7 +72,7 @@ export class Continuation {
         if (!this.options.ignoredTimers?.includes(cluster.timers.nameOf(timer))) events.push(timeoutEvent(node, timer))
     }
     // A tick that nothing can observe yet is left for later, which keeps a loop that ignores the clock finite.
-    if (cluster.clock !== null && state[at.time]! >= cluster.clock.horizon && this.#isTimeRead(state, events))
+    if (cluster.clock !== null && system.timeAt(state) >= cluster.clock.horizon && this.#isTimeRead(state, events))
       events.push(eventOf(EVENT.tick, 0))
     return events.filter(this.options.mayRelyOn)
   }
@@ -91,24 +90,18 @@ export class Continuation {
   /** Returns `undefined` if a handler or an observer fails. */
   after(state: State, { event, alternative }: ChosenEvent): State | undefined {
     const { system } = this
-    return this.#unlessFailing(() => {
-      const next = system.successor(state, event, alternative) as number[]
-      // A step computes in 32-bit words, and skipping may have taken the time beyond those.
-      const slot = system.at.time
-      if (slot >= 0 && state[slot]! > TIME_MAX) next[slot] = state[slot]! + Number(kindOf(event) === EVENT.tick)
-      return this.#resetBudgets(next)
-    })
+    return this.#unlessFailing(() => this.#resetBudgets(system.successor(state, event, alternative) as number[]))
   }
 
   /** Returns the state at the tick at which a waiting state has work again. Any other state is returned as it is. */
   skipIdleTicks(state: State): State {
     const { system } = this
     const { ignoredTimers = [], goalReadsTime } = this.options
-    const time = state[system.at.time]!
+    const time = system.timeAt(state)
     if (goalReadsTime() || !mayBeQuiescent(system, state)) return state
     const ticks = ticksUntilWork(system, state, ignoredTimers) ?? 0
     // Work that is due after one tick may be due now as well.
-    return ticks > 1 ? state.with(system.at.time, time + ticks) : state
+    return ticks > 1 ? system.withTime(state, time + ticks) : state
   }
 
   /** Yields `undefined` for an event that cannot be taken. */
@@ -127,7 +120,7 @@ export class Continuation {
 
   #isTimeRead(state: State, events: readonly number[]): boolean {
     const { system } = this
-    const later = state.with(system.at.time, state[system.at.time]! + 1)
+    const later = system.withTime(state, system.timeAt(state) + 1)
     // The reaction of a handler that reads its clock has one id per reading.
     const readsClock = (event: number): boolean =>
       this.#unlessFailing(() => system.alternatives(state, event) !== system.alternatives(later, event)) ?? true

@@ -92,7 +92,7 @@ function viewAt(system: System, cursor: Cursor): AnyView {
   defineLazy(view, 'time', () => {
     if (at.time < 0) return 0
     cursor.onRead(at.time)
-    return cursor.state[at.time]!
+    return system.timeAt(cursor.state)
   })
   const entries: InFlightEntry[][] = []
   defineLazy(view, 'inFlight', () => {

@@ -10,7 +10,7 @@ export const WAITS_PAST_HORIZON = "a node waits for a time beyond the clock's ho
 
 /** Returns a clause about the states of a run, in none of which a `finally` was judged. `depth` is its limit on steps. */
 export function describeBusyRun(system: System, states: readonly State[], depth = Infinity): string {
-  const { cluster, at } = system
+  const { cluster } = system
   const last = states.at(-1)!
   if (isQuiescent(system, last)) return WAITS_PAST_HORIZON
   // Messages come and go, so a state without any shows the lasting cause.
@@ -23,7 +23,7 @@ export function describeBusyRun(system: System, states: readonly State[], depth 
   if (steps.length > 0) return `${cause}, and the run was cut at depth ${depth} (--depth)`
   const limits = [
     ...(cluster.budgets.timeout > 0 && system.budgetLeft(last, 'timeout') === 0 ? ['the bound on timeouts'] : []),
-    ...(cluster.clock !== null && last[at.time]! >= cluster.clock.horizon ? ["the clock's horizon"] : []),
+    ...(cluster.clock !== null && system.timeAt(last) >= cluster.clock.horizon ? ["the clock's horizon"] : []),
   ]
   return limits.length === 0 ? cause : `${cause}, and the run reached ${limits.join(' and ')}`
 }

@@ -11,7 +11,6 @@ import type { State } from './layout.js'
 import { lookAheadFrom, withCatchUpLimit } from './look-ahead.js'
 import { judgeTimers } from './quiescence.js'
 import type { System } from './system.js'
-import { TIME_MAX } from './time/leaps.js'
 import type { TimerChain } from './timer-chains.js'
 
 /** Each of these ticks is tried, for work that is due only at certain times. */
@@ -19,13 +18,16 @@ const CONSECUTIVE_TICKS = 128
 /** Then the distance grows by this factor, which finds any deadline, because a deadline stays passed. */
 const GROWTH = 8
 /**
- * How far to look, and how long the slow calls of one handler may take. It is a century in milliseconds. That is far beyond the last
- * tick of any run, because a run that ends there may still wait for a deadline.
+ * How far to look, and how long the slow calls of one handler may take. It is over a century in milliseconds, and so includes a
+ * date that counts from 1970.
  */
 export const LOOK_AHEAD = { ticks: 2 ** 42, slowCallsMs: 100 }
 
-/** The growth with which this many tries reach the last tick that a run can have. */
-export const growthFor = (tries: number): number => Math.min(GROWTH, TIME_MAX ** (1 / tries))
+/** Up to this distance, the tries may be denser than `GROWTH` makes them, to find a window that closes again. */
+const DENSE_TICKS = 2_000_000_000
+
+/** The growth with which this many tries cover that distance. */
+export const growthFor = (tries: number): number => Math.min(GROWTH, DENSE_TICKS ** (1 / tries))
 
 /**
  * Returns the least number of ticks up to `max` that passes the test. Beyond `consecutive` ticks, the test must stay passed until the
@@ -42,7 +44,7 @@ export function findLaterTick(
   while (!test(passed)) {
     if (passed === max) return undefined
     failed = passed
-    const factor = passed < TIME_MAX ? growth : GROWTH
+    const factor = passed < DENSE_TICKS ? growth : GROWTH
     passed = passed < consecutive ? passed + 1 : Math.min(max, Math.ceil(factor * passed))
   }
   while (passed - failed > 1) {
@@ -65,7 +67,7 @@ export function keptDeliveries({ at, cluster, locals, messages }: System, state:
  * handler that fails, or gets too costly, counts as work. The timers of programs are left to their runtime, which knows when they are due.
  */
 export function ticksUntilWork(system: System, state: State, ignored: readonly string[]): number | undefined {
-  const { cluster, locals, at } = system
+  const { cluster, locals } = system
   if (cluster.clock === null || isClockHeld(system, state)) return undefined
   const timed = [...cluster.nodes.keys()].filter(
     (node) => cluster.nodes[node]!.definition.runtime === undefined && locals.timersOf(state[node]!) !== 0,
@@ -78,12 +80,12 @@ export function ticksUntilWork(system: System, state: State, ignored: readonly s
   const isIdleIn = (later: State): boolean =>
     timed.every((node, i) => judgeTimers(ahead.system, later, node, ignored, chains[i]!).isIdle) &&
     kept.every((envelope) => isIgnored(ahead.system, later, envelope))
-  const time = state[at.time]!
+  const time = system.timeAt(state)
   const limit = new CatchUpLimit(time + CONSECUTIVE_TICKS, LOOK_AHEAD.slowCallsMs)
   let tried = 0
   const hasWork = (ticks: number): boolean => {
     tried = ticks
-    return catchModelError(() => isIdleIn(ahead.state.with(at.time, time + ticks))) !== true
+    return catchModelError(() => isIdleIn(ahead.system.withTime(ahead.state, time + ticks))) !== true
   }
   try {
     return withCatchUpLimit(ahead.system, limit, () => findLaterTick(hasWork, LOOK_AHEAD.ticks))

@@ -81,6 +81,7 @@ function copyState(from: System, to: System, state: State): State {
   return state.map((word, slot) => {
     if (slot < cluster.nodes.length) return copyLocal(from, to, word)
     if (slot === at.observers) return to.observers.copied(from.observers, word)
+    if (slot === at.time) return to.times.wordOf(from.times.timeOf(word))
     if (slot === at.history)
       return from.histories
         .eventsOf(word)

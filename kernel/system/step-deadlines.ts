@@ -77,7 +77,7 @@ export class NextDeadlines {
     this.probes++
     const resultAt = resultsOf(system, input, this.limit)
     const differs = (ticks: number): boolean => differApartFromTimestamps(resultAt, now, now + ticks)
-    const ticks = findLaterTick(differs, system.cluster.clock!.horizon - state[system.at.time]!, 1) ?? Infinity
+    const ticks = findLaterTick(differs, system.cluster.clock!.horizon - system.timeAt(state), 1) ?? Infinity
     spans.push([now, now + ticks])
     return ticks
   }

@@ -3,7 +3,7 @@ import { PairTable } from '../base/integers/index.js'
 
 export class TimedMemo {
   readonly #results = new PairTable()
-  /** For the readings that do not fit into 32 bits. Only a look ahead has those. */
+  /** For the readings that do not fit into 32 bits. */
   readonly #distantResults = new Map<string, number>()
   readonly #readings = new Map<number, number>()
   #entries = 0

@@ -142,13 +142,16 @@ export function concludeTarget<Work extends Pick<TargetAssessment, 'target' | 'c
 
 /**
  * A `sometimes` that no reachable state satisfies is violated, if every verdict rests on a search. In `check` it is only
- * `unknown`, unless the suite declares that it is unreachable in this configuration.
+ * `unknown`, as it is if a deadline lies beyond the search, unless the suite declares that it is unreachable in this
+ * configuration.
  */
 function withUnreachability(target: Target, found: LedgerVerdict, ledger: Ledger): LedgerVerdict {
   const { cause, ...decided } = found
   if (cause !== 'limit' || !ledger.isUnreachable(found)) return found
-  if (ledger.basis !== 'searched' && expectedViolationReason(target, found) === undefined) return found
-  return { ...decided, verdict: 'invalid', reason: ledger.about(found.name).searched!.gap!.reason }
+  const { gap, deadline } = ledger.about(found.name).searched!
+  const isRefuted = ledger.basis === 'searched' && deadline === undefined
+  if (!isRefuted && expectedViolationReason(target, found) === undefined) return found
+  return { ...decided, verdict: 'invalid', reason: gap!.reason }
 }
 
 /** A script that was not followed shows the run up to the line that failed. */

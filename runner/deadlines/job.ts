@@ -2,7 +2,7 @@
 
 import { type DeadlineRequest, type PastDeadlines, searchPastDeadlines } from '../../explore/bounded/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
-import { isSafety } from '../../kernel/base/property-kinds/index.js'
+import { isReachability, isSafety } from '../../kernel/base/property-kinds/index.js'
 import { isShipped, predicateOf } from '../../kernel/index.js'
 import { buildCluster } from '../../kernel/system/index.js'
 import { workloadCountOf } from '../../kernel/system/workload/index.js'
@@ -41,7 +41,7 @@ const STEPS = { perRun: 200, max: 20_000 }
 export function isJudgedPastHorizon(target: Target, property: AnyProperty): boolean {
   const { protocol } = target
   const { clock, runtime } = protocol.definition
-  if (clock === undefined || runtime !== undefined || !isSafety(property)) return false
+  if (clock === undefined || runtime !== undefined || !(isSafety(property) || isReachability(property))) return false
   return !(isShipped(protocol) && isShipped(predicateOf(property))) && countsPastHorizon(target, property)
 }
 
@@ -72,17 +72,19 @@ interface DeclaredWork {
 }
 
 /**
- * Judges the passes again, also the vacuous ones, which a later step may test. Returns `undefined` if there is
- * nothing to search, or the job was stopped. Throws the error of a handler that fails.
+ * Judges the passes again, also the vacuous ones, which a later step may test, and each `sometimes` that is not reached.
+ * Returns `undefined` if there is nothing to search, or the job was stopped. Throws the error of a handler that fails.
  */
 export async function runPastDeadlines(
   pool: WorkerPool,
   { target, faults, verdicts, search: { states, deadlines }, limits, seed }: DeclaredWork,
   stop: Stop,
 ): Promise<PastDeadlines | undefined> {
-  const hasPassed = ({ name }: AnyProperty): boolean =>
-    verdicts.some((each) => each.name === name && (each.verdict === 'valid' || each.cause === 'vacuous'))
-  const properties = target.properties.filter((each) => hasPassed(each) && isJudgedPastHorizon(target, each))
+  const open = verdicts.filter(({ kind, verdict, cause }) =>
+    isReachability({ kind }) ? verdict !== 'valid' : verdict === 'valid' || cause === 'vacuous',
+  )
+  const isOpen = ({ name }: AnyProperty): boolean => open.some((each) => each.name === name)
+  const properties = target.properties.filter((each) => isOpen(each) && isJudgedPastHorizon(target, each))
   if (properties.length === 0 || stop.reason() !== undefined) return undefined
   // It is the shipped protocol under another name.
   if (isUntouchedCopy(target.suite, target.reference.file)) return undefined

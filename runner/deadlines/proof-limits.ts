@@ -58,7 +58,7 @@ const missedDeadlineOf = (searches: readonly DeadlineSearch[]): number | undefin
 const slowHandlerOf = (searches: readonly DeadlineSearch[]): string | undefined =>
   searches.findLast(({ slowHandler }) => slowHandler !== undefined)?.slowHandler
 
-/** Example: `all 73 states up to tick 6`, `runs with leaps up to tick 2000000000`. Empty if no search went past the horizon. */
+/** Example: `all 73 states up to tick 6`, `runs with leaps up to tick 100000000000`. Empty if no search went past the horizon. */
 export function laterStatesText(searches: readonly DeadlineSearch[] = []): string[] {
   const complete = searches.findLast(({ isComplete }) => isComplete)
   const partial = searches.findLast(({ stops, horizon }) => isSearch(stops) && horizon > (complete?.horizon ?? 0))
@@ -69,9 +69,7 @@ export function laterStatesText(searches: readonly DeadlineSearch[] = []): strin
     ...(partial === undefined ? [] : [`some states up to tick ${partial.horizon}`]),
     ...(leaping === undefined ? [] : [`runs with leaps up to tick ${leaping.horizon}`]),
     ...(slowHandler === undefined ? [] : [`no further because ${slowHandler} gets slower as time passes`]),
-    ...(missedDeadline === undefined
-      ? []
-      : [`but not the deadline at tick ${missedDeadline} (count time in larger units)`]),
+    ...(missedDeadline === undefined ? [] : [`but not the deadline at tick ${missedDeadline}`]),
   ]
 }
 

@@ -37,7 +37,8 @@ export function exhaustOutcomeOf(outcome: TargetOutcome, plan: SearchPlan, searc
   const isExplained = ledger.about(ASSERTIONS_HOLD).stop?.by === 'assertion'
   const report = isExplained ? search?.report && withoutError(search.report) : search?.report
   const traces = outcome.properties.flatMap(({ name }) => {
-    const reaching = plan.request.showsReached ? ledger.about(name).script?.trace : undefined
+    const { script, witness } = ledger.about(name)
+    const reaching = plan.request.showsReached ? (script ?? witness)?.trace : undefined
     const trace = outcome.counterexamples.get(name) ?? search?.counterexamples.get(name) ?? reaching
     return trace === undefined ? [] : [[name, trace] as const]
   })

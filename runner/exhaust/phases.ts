@@ -78,10 +78,10 @@ const exhaustPhases = (plan: SearchPlan, onProgress: ProgressListener): SharedPh
   judgeScripts,
   searchAllStates(plan, onProgress),
   // The run of a script may lead to states that a limit kept the search from.
-  afterSearch(['states', 'depth'], followScripts),
+  afterSearch(['states', 'depth'], unlessContractIsBroken(followScripts)),
   // A search that a limit has ended has not even reached the horizon everywhere.
   afterSearch(['complete'], searchLaterHorizons),
-  afterSearch(['complete'], checkStreamsByDefault),
+  afterSearch(['complete'], unlessContractIsBroken(checkStreamsByDefault)),
   compareInherited,
   shrinkFindings(),
   finishDirectRuns,
@@ -90,11 +90,17 @@ const exhaustPhases = (plan: SearchPlan, onProgress: ProgressListener): SharedPh
   listUnexercised,
 ]
 
-/** Runs `phase` only if the search has ended in one of these ways, with the contract intact. */
+/** Runs `phase` only if the search has ended in one of these ways. */
 const afterSearch = (ends: readonly SearchReport['end'][], phase: SharedPhase): SharedPhase => ({
   async run(state) {
     const end = searchOf(state).result?.report?.end
-    if (end !== undefined && ends.includes(end) && !breaksContract(state.verdicts())) await phase.run(state)
+    if (end !== undefined && ends.includes(end)) await phase.run(state)
+  },
+})
+
+const unlessContractIsBroken = (phase: SharedPhase): SharedPhase => ({
+  async run(state) {
+    if (!breaksContract(state.verdicts())) await phase.run(state)
   },
 })
 

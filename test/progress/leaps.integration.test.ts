@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { check, exhaust, replay } from '../../api/index.js'
 import { searchOf } from '../../explore/exhaustive/index.js'
 import { type AnyProtocol, type Clock, type ViewOf, vocabulary, vocabularyOf } from '../../kernel/index.js'
+import { TIME_MAX } from '../../kernel/system/time/index.js'
 import { multiLeader } from '../../models/multi-leader/index.js'
 import { always, finallyHolds, propertiesOf, script, suite } from '../../properties/index.js'
 import { exportTrace } from '../../traces/export/index.js'
@@ -74,7 +75,7 @@ describe('random leaps', () => {
 
   test('do not blame a key that never expires', async () => {
     const { targets } = await check(suite(payments(expiring(Infinity)), [chargedOnce()]), QUICK)
-    expect(targets[0]).toMatchObject({ verdict: 'valid', proofLimits: { lastTick: 2, searchedTick: 2_000_000_000 } })
+    expect(targets[0]).toMatchObject({ verdict: 'valid', proofLimits: { lastTick: 2, searchedTick: 100_000_000_000 } })
   })
 
   test('keep the messages of a synchronous network on time', async () => {
@@ -150,8 +151,9 @@ describe('a finally that waits for a deadline', () => {
     expect((await check(holds(WEEK, false), QUICK)).verdict).toBe('invalid')
   })
 
-  test('is not blamed if no run can last so long', async () => {
-    expect((await check(holds(52 * WEEK, true), QUICK)).verdict).not.toBe('invalid')
+  test('is judged after a year, when the time no longer fits into 32 bits', async () => {
+    expect((await check(holds(52 * WEEK, true), QUICK)).verdict).toBe('valid')
+    expect((await check(holds(52 * WEEK, false), QUICK)).verdict).toBe('invalid')
   })
 })
 
@@ -205,7 +207,7 @@ describe('a script', () => {
   })
 
   test('is unknown if it leaps beyond the last tick of any clock, and refused if it leaps by a fraction', async () => {
-    expect(await verdictsOf(story(52 * WEEK) as never)).toEqual(['unknown'])
+    expect(await verdictsOf(story(TIME_MAX + 1) as never)).toEqual(['unknown'])
     await expect(verdictsOf(story(0.5) as never)).rejects.toThrow(/positive whole number of ticks, got 0.5/)
   })
 })

@@ -239,15 +239,9 @@ describe('the last line of a proof', () => {
     )
   })
 
-  test.each([30_000, 86_400_000])('names a deadline at tick %i, and the run can still finish', async (ticks) => {
+  test.each([30_000, 30 * 86_400_000])('names a deadline at tick %i, and the run can still finish', async (ticks) => {
     expect(await lastLineOf(jobs({ ticks, deduplicates: true }))).toBe(
       `Passed. Proved for this scope, up to tick 3 (a deadline lies at tick ${ticks}): all 20 states. Later times were searched in part.`,
-    )
-  })
-
-  test('says that a deadline is beyond the last tick of any clock', async () => {
-    expect(await lastLineOf(jobs({ ticks: 30 * 86_400_000, deduplicates: true }))).toMatch(
-      /^Passed\. .* Later times were searched in part, and never as far as the deadline at tick 2592000000\.$/,
     )
   })
 

@@ -85,6 +85,6 @@ function textOf(event: ScheduledEvent): string {
   const text = canonicalText(event as unknown as Json)
   if (event.type === 'invoke') return `1 ${event.client} ${event.node} ${text}`
   // A shorter leap is simpler, as shrinking assumes.
-  if (event.type === 'tick' && event.by !== undefined) return `4 ${String(event.by).padStart(10, '0')}`
+  if (event.type === 'tick' && event.by !== undefined) return `4 ${String(event.by).padStart(16, '0')}`
   return 'node' in event ? `2 ${event.node} ${text}` : `3 ${text}`
 }

@@ -182,7 +182,7 @@ export class Rechecker {
     const effort = { states: this.budget.usual.states, steps: LATER_STEPS, seed: trace.origin.seed ?? 1 }
     const options = { ...effort, searchesPast: [], modelFile: null, shouldStop }
     return (
-      searchPastDeadlines(this.suite.protocol, [property], { ...this.scenario, config }, options).violations.length > 0
+      searchPastDeadlines(this.suite.protocol, [property], { ...this.scenario, config }, options).witnesses.length > 0
     )
   }
 

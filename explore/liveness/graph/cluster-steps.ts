@@ -59,7 +59,7 @@ export class ClusterSteps implements Steps {
     for (const event of system.native?.hiddenByConstraint(state) ?? []) visitor.blocked(equivalence.label(state, event))
     if (system.budgetLeft(state, 'timeout') === 0) this.#fireTimersPastBudget(state, visitor)
     const { clock } = system.cluster
-    if (clock !== null && state[system.at.time]! >= clock.horizon)
+    if (clock !== null && system.timeAt(state) >= clock.horizon)
       visitor.blocked(equivalence.label(state, eventOf(EVENT.tick, 0)))
   }
 
@@ -80,7 +80,7 @@ export class ClusterSteps implements Steps {
     const { system } = this.space
     const { clock, protocol } = system.cluster
     // The timers of a program fall due with time, without a handler that reads it.
-    if (clock === null || state[system.at.time]! < clock.horizon || protocol.definition.runtime !== undefined)
+    if (clock === null || system.timeAt(state) < clock.horizon || protocol.definition.runtime !== undefined)
       return undefined
     const [refilled, events] = [this.#withRecoveries(state), [] as number[]]
     system.enabled(refilled, events, events)

@@ -16,7 +16,7 @@ export interface HorizonLabels {
 
 /** The possible events of a state whose handlers read the clock. One that throws is taken to read it. */
 export function timedEvents(system: System, state: State, enabled: readonly number[]): number[] {
-  const later = state.with(system.at.time, state[system.at.time]! + 1)
+  const later = system.withTime(state, system.timeAt(state) + 1)
   // The reaction of a handler that reads its clock has one id per reading.
   return [...new Set([...enabled, ...dormantEvents(system, state)])].filter(
     (event) => catchModelError(() => system.alternatives(state, event) === system.alternatives(later, event)) !== true,

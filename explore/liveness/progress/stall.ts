@@ -102,7 +102,7 @@ export function continueStall(stem: Run, property: AnyProperty): Stall {
 
 /** Extends a run past the horizon until it has no work left, and returns it if it then violates a `finally`. */
 function violateAfterDeadlines(stem: Run, property: AnyProperty): Run | undefined {
-  const { cluster, at } = stem.system
+  const { cluster } = stem.system
   // A program has the horizon built in.
   const hasProgram = cluster.nodes.some(({ definition }) => definition.runtime !== undefined)
   if (cluster.clock === null || hasProgram || !isQuiescenceProperty(property)) return undefined
@@ -113,8 +113,8 @@ function violateAfterDeadlines(stem: Run, property: AnyProperty): Run | undefine
     const schedule = run.schedule().filter((_, i) => states[i]!.join() !== states[i + 1]!.join())
     if (new Judge(system).failsAt(run, property) !== undefined) return replayExactly(system, schedule).run
     const ticks = ticksUntilWork(system, last, ignored)
-    if (ticks === undefined || last[at.time]! + ticks > TIME_MAX) return undefined
-    run = replayExactly(system.copyUntil(last[at.time]! + ticks), [...schedule, tickOf(ticks)]).run
+    if (ticks === undefined || system.timeAt(last) + ticks > TIME_MAX) return undefined
+    run = replayExactly(system.copyUntil(system.timeAt(last) + ticks), [...schedule, tickOf(ticks)]).run
   }
   return undefined
 }

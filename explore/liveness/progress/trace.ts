@@ -132,7 +132,7 @@ function explainDeadEnd(run: Run, property: AnyProperty, bounded: System): Requi
   const { timeout } = bounded.cluster.budgets
   const note = `The run takes ${count(timeouts, 'timeout')}, which exceeds the bound timeout ≤ ${timeout}. It is reported because a run within the bound reaches a state from which no way to satisfy '${propertyTitle(property)}' was found, even with fresh timeouts and no more faults.`
   const { horizon } = bounded.cluster.clock ?? { horizon: Infinity }
-  const isLate = run.last[run.system.at.time]! > horizon
+  const isLate = run.system.timeAt(run.last) > horizon
   return explanationFields([
     ...violationSentences(run, property, new Judge(run.system)),
     ...(timeouts > timeout ? [{ parts: [note] }] : []),

@@ -130,10 +130,12 @@ export function factsOfSearch(
   // that random runs give for a `sometimes` that they did not reach, although no limit ended this search.
   // `Ledger.isUnreachable` recognises the case by that cause together with the end `complete`.
   const gap = verdict === 'valid' ? undefined : { cause: result.cause ?? 'limit', reason: reason! }
+  const deadline = verdict === 'invalid' ? report?.deadlines?.[0] : undefined
   return [
     {
       ...searched,
       gap,
+      ...(deadline !== undefined && { deadline, gap: gapBeforeDeadline(reason!, deadline) }),
       upTo,
       cut: report && livenessCutOf(name, report),
       isPartlyProbed: result.probedStates !== undefined,
@@ -146,6 +148,10 @@ export function factsOfSearch(
     ...(finding?.pendingExit === undefined ? [] : [{ type: 'undecided', property: name, gap: gap! } as const]),
   ]
 }
+
+/** The horizon ends a search, but not time, so a `sometimes` may be reachable only after a deadline. */
+const gapBeforeDeadline = (reason: string, deadline: number): Gap =>
+  unknownVerdict('limit', `${reason} within the clock's horizon, but a deadline lies at tick ${deadline}`)
 
 /**
  * Guided search does not track whether its states could have violated a property. So it yields only findings, and never

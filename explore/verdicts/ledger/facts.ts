@@ -109,6 +109,8 @@ export interface SearchedFact {
   readonly gap?: Gap | undefined
   /** Set if the probe for stalls started from only some of the states. Even a complete search is then no proof. */
   readonly isPartlyProbed?: boolean
+  /** For a `sometimes` that a complete search did not reach: the first deadline beyond the clock's horizon. */
+  readonly deadline?: number
   /** For a pass that holds only within some limits: those limits, as a report words them. */
   readonly upTo?: string | undefined
   /** For liveness: the bounds that cut behaviours short, and whether one of those was still waiting for the goal. */

@@ -61,10 +61,15 @@ export class Ledger {
     return searched.gap === undefined && !searched.isPartlyProbed && searched.upTo === undefined
   }
 
-  /** Whether the property is a `sometimes` that no reachable state satisfies. */
+  /** Whether the property is a `sometimes` that no reachable state within the clock's horizon satisfies, and no later run either. */
   isUnreachable({ name, kind }: Pick<LedgerProperty, 'name' | 'kind'>): boolean {
-    const { searched } = this.about(name)
-    return isReachability({ kind }) && searched?.end === 'complete' && searched.gap?.cause === 'limit'
+    const { searched, witness } = this.about(name)
+    return (
+      isReachability({ kind }) &&
+      witness === undefined &&
+      searched?.end === 'complete' &&
+      searched.gap?.cause === 'limit'
+    )
   }
 
   /** The run that a report shows for the property: its violation, or else its stall. */

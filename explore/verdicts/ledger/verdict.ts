@@ -80,9 +80,9 @@ function gapOf({ kind }: Kind, facts: StrongestFacts, basis: PassBasis): Gap | u
   // the pass is vacuous, whatever the runs reported.
   if (work.gap === undefined) return complete?.gap?.cause === 'vacuous' ? complete.gap : undefined
   const isUnreachable = isReachability({ kind }) && basis === 'sampled' && complete?.gap?.cause === 'limit'
-  return isUnreachable && work.gap.cause === 'limit'
-    ? { ...work.gap, reason: `${work.gap.reason}; more cannot help, because this configuration never reaches it` }
-    : work.gap
+  if (!isUnreachable || work.gap.cause !== 'limit') return work.gap
+  if (complete.deadline !== undefined) return complete.gap
+  return { ...work.gap, reason: `${work.gap.reason}; more cannot help, because this configuration never reaches it` }
 }
 
 /**

@@ -44,7 +44,7 @@ test.each([1, 2, 2 ** 26, 2 ** 26 + 1, 604_800_000, TIME_MAX])('a leap of %i tic
   expect(describe(system, system.initial, { event, alternative: 0 })).toEqual(tickOf(ticks))
   const run = new Run(system)
   run.take({ event, alternative: 0 })
-  expect(run.last[system.at.time]).toBe(ticks)
+  expect(system.timeAt(run.last)).toBe(ticks)
 })
 
 test.each([0, -1, 1.5, Number.NaN])('a leap of %d ticks is no step', (by) => {

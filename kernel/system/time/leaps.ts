@@ -6,8 +6,8 @@ import { EVENT } from '../../base/events/index.js'
 import type { ScheduledEvent } from '../../base/scheduled-event.js'
 import { kindOf, ticksOf } from '../events.js'
 
-/** A state holds the time in 32 bits, and a skew is added to it. In milliseconds, this is 23 days. */
-export const TIME_MAX = 2_000_000_000
+/** The last tick of any run. It leaves room for several of the most distant deadlines that a look ahead finds, and fits into a `tickEvent`. */
+export const TIME_MAX = 2 ** 44
 
 /** Pairs of a time, and the number of ticks that pass at once from there. Searches list that leap in the place of the single tick. */
 export type Timetable = readonly (readonly [from: number, ticks: number])[]

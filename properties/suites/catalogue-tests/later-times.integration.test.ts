@@ -25,8 +25,8 @@ const promisedIn = (suite: Suite, config: string | object): AnyProperty[] =>
 
 splitCases(configurations, oneIn(16), (cases) =>
   test.each(cases)('$name keeps the promises of $config at later times', ({ suite, config }) => {
-    const { violations } = searchPastDeadlines(suite.protocol, promisedIn(suite, config), { config }, OPTIONS)
-    expect(violations.map(({ trace }) => trace.property.name)).toEqual([])
+    const { witnesses } = searchPastDeadlines(suite.protocol, promisedIn(suite, config), { config }, OPTIONS)
+    expect(witnesses.map(({ trace }) => trace.property.name)).toEqual([])
   }),
 )
 
@@ -53,8 +53,8 @@ splitCases(
       ({ suite, config: name }) => {
         for (const config of neighboursOf(suite, name)) {
           const searcher = new DeadlineSearcher(suite.protocol, { config }, OPTIONS)
-          const { violations } = searcher.leap(16, promisedIn(suite, config), 2_000)
-          const late = violations.filter(({ trace }) => trace.steps.at(-1)!.time! > searcher.declared)
+          const { witnesses } = searcher.leap(16, promisedIn(suite, config), 2_000)
+          const late = witnesses.filter(({ trace }) => trace.steps.at(-1)!.time! > searcher.declared)
           expect
             .soft(
               late.map(({ trace }) => trace.property.name),
