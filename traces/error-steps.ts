@@ -1,6 +1,7 @@
 /** Describes a model error together with the steps that led to it. */
 import { locationSuffix } from '../kernel/guards/index.js'
 import type { ModelError } from '../kernel/index.js'
+import { withAdjacentTicksMerged } from '../kernel/system/time/index.js'
 import { actionWords, stepRows } from './machine/index.js'
 import { eventName } from './replay.js'
 
@@ -14,7 +15,7 @@ export function describeModelError({ message, place, schedule, machineSteps, han
     return [`${problem}${HEADING}:`, ...stepRows(machineSteps).map((row) => `  ${row}`)].join('\n')
   if (schedule.length === 0) return problem
   const blamed = place.includes(": property '") ? '' : ', the last of which is at fault'
-  const lines = schedule.map((event, i) => {
+  const lines = withAdjacentTicksMerged(schedule).map((event, i) => {
     const choice = event.type !== 'act' && 'choice' in event && event.choice !== undefined ? ` [${event.choice}]` : ''
     return `  ${String(i + 1).padStart(3)}  ${eventName(event)}${choice}`
   })

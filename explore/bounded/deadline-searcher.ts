@@ -14,6 +14,7 @@ import type { SearchReport } from '../exhaustive/explicit/search-report.js'
 import { searchOf } from '../exhaustive/sound-search.js'
 import { diagnose } from '../judging/coverage/diagnose.js'
 import { Judge } from '../judging/judge.js'
+import type { LeapEffort } from '../judging/tick-by-tick.js'
 import { Situations } from '../random/first/situations.js'
 import type { RandomSource } from '../walks/schedulers/index.js'
 import { DEPTH_DEFAULT } from '../walks/schedules.js'
@@ -88,6 +89,8 @@ const RUN_STEPS_MIN = 20
 const DISCOVERY_STEPS_MIN = 2_000
 /** The time that slow calls of handlers may take in one round. A known deadline is worth more than a guess. */
 const SLOW_CALLS_MS = { deadlines: 1_000, random: 100 }
+/** A round has thousands of leaps, so it looks inside only the first ones, and mostly at their landmarks. */
+const LEAP_EFFORT: LeapEffort = { everyTickMax: 16, innerTicksMax: 1_000 }
 
 export const UNSEARCHED = { states: 0, isComplete: false, proved: [], passed: [], unfiredTimers: [], deadlines: [] }
 
@@ -188,7 +191,7 @@ export class DeadlineSearcher {
   }
 
   #judged(system: System, properties: readonly AnyProperty[], runs: Iterable<Run>): Omit<DeadlineFindings, 'stops'> {
-    const judge = new Judge(system)
+    const judge = new Judge(system, LEAP_EFFORT)
     const found = new Map<AnyProperty, Run>()
     const isOver = (): boolean =>
       found.size === properties.length || [...found.keys()].some(this.endsSearch) || this.options.shouldStop()
@@ -206,7 +209,7 @@ export class DeadlineSearcher {
     const { clock } = system.cluster
     clock!.reader.limit!.lift()
     const { facts } = diagnose(system, properties)
-    const witnesses = [...found].map(([property, run]) => this.#shrunk(run, property, judge))
+    const witnesses = [...found].map(([property, run]) => this.#shrunk(run, property))
     return { ...UNSEARCHED, horizon: clock!.horizon, facts, witnesses }
   }
 
@@ -258,11 +261,11 @@ export class DeadlineSearcher {
   /** A search shrinks its counterexamples, but not its run to a `sometimes`, whose ticks can still be merged and shortened. */
   #witnessOf(trace: Trace, property: AnyProperty, threw: string | undefined): LateWitness {
     if (!isReachability(property) || threw !== undefined) return { trace, threw }
-    const system = systemOf(trace, this.protocol)
-    return this.#shrunk(replayTrace(trace, system), property, new Judge(system))
+    return this.#shrunk(replayTrace(trace, systemOf(trace, this.protocol)), property)
   }
 
-  #shrunk(run: Run, property: AnyProperty, judge: Judge): LateWitness {
+  #shrunk(run: Run, property: AnyProperty): LateWitness {
+    const judge = new Judge(run.system)
     const { modelFile, shouldStop } = this.options
     if (isReachability(property))
       return { trace: buildWitness(run, property, judge, { seed: null, run: null, modelFile, shouldStop }) }

@@ -26,7 +26,7 @@ export function buildWitness(
 ): Trace {
   if (!isReachability(property)) throw new Error(`expected a sometimes, got ${property.kind}`)
   const shrunk = shrinkRun(found, (candidate) => judge.reachedAt(candidate, property), { isQuick: true, shouldStop })
-  return reachedTrace(shrunk.run, property, {
+  return reachedTrace(judge.leaps.untilDecidingTick(shrunk.run, property), property, {
     modelFile,
     minimality: shrunk.isMinimal ? '1-minimal' : 'unshrunk',
     origin: { seed, run, steps: found.length },

@@ -41,7 +41,9 @@ import type { AnyProperty } from '../../properties/index.js'
 import type { AnyStepProperty } from '../../properties/internal.js'
 import { firstViolatingExit, violatingExit } from './constraint-exits.js'
 import { withChangeDetection } from './held-answers.js'
+import { PredicatesInLeaps } from './predicates-in-leaps.js'
 import { ExplainedSteps } from './steps/index.js'
+import { FULL_EFFORT, type LeapEffort } from './tick-by-tick.js'
 
 /** `true`, `false`, or the message of an exception, which counts as a violation. */
 export type PropertyAnswer = boolean | string
@@ -60,11 +62,16 @@ export class Judge {
   /** The last history checked. Passing the same array to each checker lets them share work on it. */
   #lastHistory: { readonly id: number; readonly events: History } | undefined
 
-  constructor(readonly system: System) {}
+  readonly leaps: PredicatesInLeaps = new PredicatesInLeaps(this)
+
+  constructor(
+    readonly system: System,
+    readonly leapEffort: LeapEffort = FULL_EFFORT,
+  ) {}
 
   /**
    * Returns the index of the first state that violates the property, itself or by a step out of a machine's constraint. A
-   * `ModelError` carries its schedule.
+   * violation within a leap counts for the state after it. A `ModelError` carries its schedule.
    */
   failsAt(run: Run, property: AnyProperty): number | undefined {
     try {
@@ -117,16 +124,15 @@ export class Judge {
           const found = memo.firstIndex(run, isFailure)
           if (found >= 0 && (first === undefined || found < first)) first = found
         }
-        return first
+        return this.leaps.firstIndex(run, property, first)
       }
-      case 'quiescent-states':
-        return firstIndex(
-          run,
-          (state) =>
-            !this.holdsUnprobed(state, property) &&
-            this.isQuiescent(state, property) &&
-            this.answer(property, state) !== true,
-        )
+      case 'quiescent-states': {
+        const violates = (state: State): boolean =>
+          !this.holdsUnprobed(state, property) &&
+          this.isQuiescent(state, property) &&
+          this.answer(property, state) !== true
+        return this.leaps.firstIndex(run, property, firstIndex(run, violates))
+      }
       case 'histories': {
         // If the checker allows it, a run whose last history is not invalid is accepted without checking the earlier
         // ones.
@@ -163,7 +169,7 @@ export class Judge {
   /** The index of the first state that satisfies a `sometimes`. */
   reachedAt(run: Run, property: AnyProperty): number | undefined {
     try {
-      return this.#firstWitness(run, property)
+      return this.leaps.firstIndex(run, property, this.#firstWitness(run, property))
     } catch (error) {
       throw this.#blame(error, run, property)
     }
@@ -195,7 +201,7 @@ export class Judge {
   /** The message of the exception by which the property is violated after `length` steps of the run, if it threw. */
   thrownAt(run: Run, length: number, property: AnyProperty): string | undefined {
     if (isHistoryProperty(property)) return undefined
-    const state = run.states[length]!
+    const state = this.leaps.untilDecidingTick(run.prefix(length), property).last
     const own = isStepProperty(property)
       ? (this.stepsOf(property).firstViolation(run.prefix(length))?.answer ?? true)
       : this.answer(property, state)
@@ -204,7 +210,7 @@ export class Judge {
   }
 
   stepsOf(property: AnyStepProperty): ExplainedSteps {
-    const steps = this.#steps.get(property) ?? new ExplainedSteps(this.system, property)
+    const steps = this.#steps.get(property) ?? new ExplainedSteps(this.system, property, this.leapEffort)
     this.#steps.set(property, steps)
     return steps
   }

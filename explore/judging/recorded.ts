@@ -45,11 +45,12 @@ type PredicateProperty = Exclude<AnyProperty, { readonly kind: KindJudgedOn<'his
 
 /** Explains and records a violating run. The trace is validated by two step-by-step replays. */
 export function checkedTrace(
-  run: Run,
+  given: Run,
   property: AnyProperty,
   judge: Judge,
   context: Omit<TraceContext, 'property' | 'why'>,
 ): Trace {
+  const run = judge.leaps.untilDecidingTick(given, property)
   if (run.system.cluster.isOpen) {
     const listed = listedRun(run)
     const unshrunk = context.unshrunk ?? unshrunkScenarioOf(run.system)
@@ -115,7 +116,7 @@ export const explain = (run: Run, property: AnyProperty, judge: Judge): Required
   guardedFields(() => explanationFields(violationSentences(run, property, judge)))
 
 export function violationSentences(given: Run, property: AnyProperty, judge: Judge): ExplanationSentence[] {
-  const run = withViolatingExit(judge, given, property)
+  const run = withViolatingExit(judge, judge.leaps.untilDecidingTick(given, property), property)
   if (isHistoryProperty(property)) return withDistinctValues(() => explainHistory(run, property.checker))
   return [
     ...explainPredicate(run, property, judge),

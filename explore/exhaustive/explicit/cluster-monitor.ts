@@ -117,7 +117,9 @@ export class ClusterMonitor extends PropertyMonitor<AnyProperty> {
   protected watchSteps(judge: StepJudge, seen: (state: number) => void): StepWatch | undefined {
     const steps = this.judge.stepsOf(judge.property)
     if (steps.plain !== undefined) return watchAdapterSteps(this.model, steps, seen)
-    return judge instanceof NodeStepJudge ? undefined : watchSteps(this.model, judge, seen)
+    if (judge instanceof NodeStepJudge) return undefined
+    const { system } = steps
+    return watchSteps(this.model, judge, seen, system.cluster.leaps?.size ? system : undefined)
   }
 
   /** Wraps a function of a view as an engine function, which also reports the parts of the row that it read. */

@@ -25,7 +25,9 @@ export function shortestTrace(
   { modelFile, unshrunk, isProved, isAssumed, states, shouldStop }: ShortestOptions & SearchClaim,
 ): Trace {
   const failsAt = (run: Run) => judge.failsAt(run, property)
-  if (failsAt(found) !== found.length)
+  const length = failsAt(found)
+  // The engine does not look inside a leap, so an earlier one may hide a violation too.
+  if (length === undefined || (length < found.length && !mayLeap(found)))
     throw new KernelBug(
       `a search found '${property.name}' violated after ${found.length} steps, but its run does not violate it there`,
     )

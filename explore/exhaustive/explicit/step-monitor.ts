@@ -1,10 +1,11 @@
 /** Evaluates step properties on the transitions of an explicit search. They add nothing to the state. */
 import type { State, System } from '../../../kernel/index.js'
-import { stimulusEventKey } from '../../../kernel/system/index.js'
+import { stepEventKey, stimulusEventKey } from '../../../kernel/system/index.js'
 import { NO_NUMBER, PROJECTION, type Read, type RowAnswer, SEEN } from '../../engine/engine.js'
 import type { RowModel } from '../../engine/rows.js'
 import {
   AFTER,
+  BEFORE,
   EVENT_READ,
   GeneralStepJudge,
   impurityOf,
@@ -32,8 +33,11 @@ export interface StepWatch {
 
 const wordRead = (word: number): Read => [word, PROJECTION.itself, NO_NUMBER]
 
-/** Watches a general rule or a refinement. `seen` receives the first state with a violating step. */
-export function watchSteps(rows: StepRows, judge: StepJudge, seen: (state: number) => void): StepWatch {
+/**
+ * Watches a general rule or a refinement. `seen` receives the first state with a violating step. `leaping` is the system, if its clock
+ * leaps.
+ */
+export function watchSteps(rows: StepRows, judge: StepJudge, seen: (state: number) => void, leaping?: System): StepWatch {
   const { engine, words } = rows
   const watch = { readsNetwork: false, end: () => engine.wasm.endStepWatch(number) }
   const readsOf = (read: number): Read[] => {
@@ -59,9 +63,52 @@ export function watchSteps(rows: StepRows, judge: StepJudge, seen: (state: numbe
       read: [wordRead(2 * words + 1), wordRead(2 * words + 2)],
     }),
   })
-  const functions = judge instanceof GeneralStepJudge ? { step: general(judge) } : refinement(judge as RefinementJudge)
+  const withLeaps = (system: System) => (): RowAnswer => {
+    const before = [...rows.state()]
+    const after = [...engine.inSuccessorRow(() => rows.state())]
+    const event = judge instanceof GeneralStepJudge ? rows.eventKeyOf(engine.stepWord(0)) : undefined
+    const { isViolated, reads } = traceEndsOfLeap(system, judge, before, after, event)
+    return { answer: isViolated ? SEEN : 0, read: reads.flatMap(readsOf) }
+  }
+  const withoutLeaps = () => (judge instanceof GeneralStepJudge ? { step: general(judge) } : refinement(judge as RefinementJudge))
+  const functions = leaping === undefined ? withoutLeaps() : { step: withLeaps(leaping) }
   const number = engine.watchSteps({ ...common, ...functions })
   return watch
+}
+
+interface TracedStep {
+  readonly isViolated: boolean
+  readonly reads: readonly number[]
+}
+
+/**
+ * Judges a step, or the first and the last tick of a leap. The engine caches the answer by what was read, so it must not depend on the
+ * landmarks in the rest of the state. The ticks in between are left to the random runs. A refinement has no `event`.
+ */
+function traceEndsOfLeap(system: System, judge: StepJudge, before: State, after: State, event?: number): TracedStep {
+  const [from, to] = [system.timeAt(before), system.timeAt(after)]
+  const key = event !== undefined && to > from ? stepEventKey(system, before, event) : event
+  const first = traceStep(judge, before, to > from ? system.withTime(after, from + 1) : after, key)
+  const isTime = (read: number): boolean => read !== EVENT_READ && slotOfRead(read) === system.at.time
+  const isSettled = first.isViolated || to - from <= 1 || !first.reads.some(isTime)
+  const last = isSettled ? first : traceStep(judge, system.withTime(before, to - 1), after, key)
+  // The time that a tick of a leap shows depends on both ends of the leap.
+  const bothEnds = [BEFORE, AFTER].map((side) => (system.at.time << 2) | side)
+  const reads = [...first.reads, ...last.reads].flatMap((read) => (isTime(read) ? bothEnds : read))
+  return { isViolated: last.isViolated, reads: [...new Set(reads)] }
+}
+
+function traceStep(judge: StepJudge, before: State, after: State, event: number | undefined): TracedStep {
+  if (judge instanceof GeneralStepJudge) {
+    const { result, reads } = judge.trace(before, after, event!)
+    return { isViolated: result > 1, reads }
+  }
+  const refinement = judge as RefinementJudge
+  const [from, to] = [refinement.trace(before), refinement.trace(after)]
+  return {
+    isViolated: refinement.abstractAnswer(from.result, to.result) !== true,
+    reads: [...from.reads, ...to.reads.map((read) => read | AFTER)],
+  }
 }
 
 /** The same for the adapter of a machine, whose whole state is that of its only node. */

@@ -26,38 +26,45 @@ function describeChange(judge: RefinementJudge, { from, to }: Omit<AbstractStep,
   return typeof after === 'string' ? after : changesOf(judge, before as MachineState, after)
 }
 
-/** The machine's steps for each step of the path, up to the first one that it does not allow. */
-function abstractRunOf(judge: RefinementJudge, { states }: StepPath): (readonly AbstractStep[])[] {
-  const ids = states.map((state) => judge.idOf(state))
-  return ids.slice(1).map((id, i) => {
-    const steps = id === ids[i] ? [] : judge.stepsBetween(ids[i]!, id)
-    const failing = steps.findIndex(({ actions }) => actions.length === 0)
-    return failing < 0 ? steps : steps.slice(0, failing + 1)
-  })
+/** The machine's steps for one step of the path, up to the first one that it does not allow. */
+function abstractStepsAt(judge: RefinementJudge, { states }: StepPath, index: number): readonly AbstractStep[] {
+  const [from, to] = [judge.idOf(states[index]!), judge.idOf(states[index + 1]!)]
+  const steps = from === to ? [] : judge.stepsBetween(from, to)
+  const failing = steps.findIndex(({ actions }) => actions.length === 0)
+  return failing < 0 ? steps : steps.slice(0, failing + 1)
 }
 
-/** Adds to the last steps of a trace what the refined machine does meanwhile. Other properties leave them as they are. */
+/**
+ * Adds to the last steps of a trace what the refined machine does meanwhile. Other properties leave them as they are. `failing` is the
+ * path with the violating tick in the place of a last leap.
+ */
 export function withAbstractRun<Step extends { readonly details?: readonly string[] }>(
   steps: readonly Step[],
   judge: StepJudge,
   path: StepPath,
+  failing = path,
 ): readonly Step[] {
   if (!(judge instanceof RefinementJudge)) return steps
   const textOf = (step: AbstractStep): string =>
     step.actions.length === 0
       ? 'abstract: no action allows this'
       : `abstract ${labelOf(judge, step.actions[0]!)}: ${describeChange(judge, step)}`
-  const run = abstractRunOf(judge, path)
+  const run = path.events.map((_, i): string[] => {
+    const isLast = i === path.events.length - 1
+    if (isLast || !path.leaps?.includes(i)) return abstractStepsAt(judge, isLast ? failing : path, i).map(textOf)
+    const [from, to] = [judge.idOf(path.states[i]!), judge.idOf(path.states[i + 1]!)]
+    return from === to ? [] : [`abstract, tick by tick: ${describeChange(judge, { from, to })}`]
+  })
   return steps.map((step, i) => {
     const own = run[i - (steps.length - run.length)] ?? []
-    return own.length === 0 ? step : { ...step, details: [...(step.details ?? []), ...own.map(textOf)] }
+    return own.length === 0 ? step : { ...step, details: [...(step.details ?? []), ...own] }
   })
 }
 
 export function explainRefinement(judge: RefinementJudge, path: StepPath, offset: number): ExplanationSentence[] {
   const name = judge.rule.machine.name
   if (path.events.length === 0) return explainInitial(judge, judge.states[judge.idOf(path.states[0]!)]!)
-  const failing = abstractRunOf(judge, path).at(-1)!.at(-1)!
+  const failing = abstractStepsAt(judge, path, path.events.length - 1).at(-1)!
   const at = citeStep(path.events.length + offset)
   const mapped = judge.states[failing.to]!
   const before = sentence(

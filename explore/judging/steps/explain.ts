@@ -11,7 +11,7 @@ import { buildPast, citingSentences, guardedExplanation, pastOf } from '../past.
 import { explainRefinement } from './explain-refinement.js'
 import { RefinementJudge } from './refinement-judge.js'
 import { GeneralStepJudge, NodeStepJudge, type StepJudge } from './step-judge.js'
-import { firstViolation, type StepPath, type SystemSteps } from './system-steps.js'
+import type { StepPath, SystemSteps } from './system-steps.js'
 
 type Cite = Parameters<Parameters<typeof citingSentences>[0]>[0]
 
@@ -34,7 +34,9 @@ const words = (value: unknown, other?: unknown): string =>
 /** Expects a path whose last step, or only state, violates the property. */
 export function explainStep(judge: StepJudge, path: StepPath, values: StepValues): ExplanationSentence[] {
   if (judge instanceof RefinementJudge) return explainRefinement(judge, path, values.offset)
-  const { answer, length } = firstViolation(judge, path)!
+  const { states, events } = path
+  const { length } = events
+  const answer = judge.answer(states[length - 1]!, states[length]!, events[length - 1]!)
   if (typeof answer === 'string') return [sentence(answer)]
   const byDefault = (): ExplanationSentence[] =>
     (judge instanceof NodeStepJudge && describeField(judge, path)) ||

@@ -70,6 +70,10 @@ export class RefinementJudge extends StepJudge {
     return this.abstractAnswer(this.idOf(before), this.idOf(after))
   }
 
+  override reads(before: State, after: State, _event: number, slot: number): boolean {
+    return [before, after].some((state) => this.#tree.reads(state, state, -1, slot))
+  }
+
   /** Throws `TooManyOutcomes` if the step may be allowed only by an outcome that could not be computed. */
   abstractAnswer(from: number, to: number): StepAnswer {
     if (from === to) return true

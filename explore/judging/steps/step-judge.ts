@@ -41,6 +41,11 @@ export abstract class StepJudge {
     return true
   }
 
+  /** Whether the answer for a step, which must have been asked for, depends on this slot that no node owns. */
+  reads(_before: State, _after: State, _event: number, _slot: number): boolean {
+    return false
+  }
+
   protected get where(): string {
     return locationSuffix(declarationOf(this.property)?.location)
   }
@@ -95,6 +100,10 @@ export class GeneralStepJudge extends StepJudge {
     const result = known >= 0 ? known : this.#tree.add(before, after, event, this.trace(before, after, event))
     this.testedSteps += known >= 0 ? result & 1 : 0
     return this.#answers.all[result >> 1]!
+  }
+
+  override reads(before: State, after: State, event: number, slot: number): boolean {
+    return this.#tree.reads(before, after, event, slot)
   }
 
   /** Calls the predicate. The result is at most 1 if it holds; its lowest bit says whether the step tested it. */

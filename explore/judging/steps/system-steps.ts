@@ -14,7 +14,9 @@ import {
   selfLoopsOf,
 } from '../../../kernel/machine-adapter/internal.js'
 import { stepEventKey } from '../../../kernel/system/index.js'
+import { tickEvent } from '../../../kernel/system/time/index.js'
 import type { AnyStepProperty } from '../../../properties/internal.js'
+import { isLeap, type LeapEffort, TickByTick } from '../tick-by-tick.js'
 import { RefinementJudge } from './refinement-judge.js'
 import { GeneralStepJudge, NodeStepJudge, type StepAnswer, type StepJudge } from './step-judge.js'
 import { clusterSource, machineSource, type StepSource } from './step-source.js'
@@ -37,6 +39,8 @@ export const machineStepJudge = (system: MachineSystem, property: AnyStepPropert
 export interface StepPath {
   readonly states: readonly State[]
   readonly events: readonly number[]
+  /** The indices of the steps that stand for many ticks. */
+  readonly leaps?: readonly number[]
 }
 
 /** Returns the number of steps up to the first violation, and the answer there. */
@@ -58,11 +62,14 @@ export class SystemSteps {
   readonly #actions: ReadonlyMap<string, number>
   /** By local state of the adapter: the actions that can leave it as it is. */
   readonly #loops: SelfLoops[] = []
+  readonly #ticks: TickByTick
 
   constructor(
     readonly system: System,
     property: AnyStepProperty,
+    effort: LeapEffort,
   ) {
+    this.#ticks = new TickByTick(system, property, effort)
     this.plain = system.cluster.protocol.definition.machine === undefined ? undefined : machineOf(system).system
     this.judge = this.plain ? machineStepJudge(this.plain, property) : judgeFor(clusterSource(system), property, system)
     this.#actions = new Map(this.plain?.actions.map(({ label }, index) => [label, index]))
@@ -75,6 +82,7 @@ export class SystemSteps {
     return {
       states: states.slice(start).map((state) => this.#stateOf(state)),
       events: choices.slice(start).map(({ event }, i) => this.#keyOf(states[start + i]!, event)),
+      leaps: choices.flatMap(({ event }, i) => (isLeap(event) ? i : [])),
     }
   }
 
@@ -128,7 +136,25 @@ export class SystemSteps {
     )
   }
 
+  /** Returns the time at which the first violating tick of a leap arrives. */
+  violatingTime(before: State, leap: number): number | undefined {
+    const { system, judge } = this
+    const first = system.timeAt(before) + 1
+    if (this.#tickAnswer(before, first) !== true) return first
+    // All ticks are alike to a rule that does not read the time in the first.
+    if (!judge.reads(before, system.withTime(before, first), tickEvent(), system.at.time)) return undefined
+    return this.#ticks.firstTime(before, leap, (time) => this.#tickAnswer(before, time) !== true)
+  }
+
+  #tickAnswer(state: State, time: number): StepAnswer {
+    return this.#ownAnswer(this.system.withTime(state, time - 1), this.system.withTime(state, time), tickEvent())
+  }
+
   #ownAnswer(before: State, after: State, event: number): StepAnswer {
+    if (isLeap(event)) {
+      const time = this.violatingTime(before, event)
+      return time === undefined || this.#tickAnswer(before, time)
+    }
     try {
       return this.judge.answer(this.#stateOf(before), this.#stateOf(after), this.#keyOf(before, event))
     } catch (error) {

@@ -23,6 +23,16 @@ export const tickOf = (ticks: number): ScheduledEvent => (ticks === 1 ? { type: 
 /** The ticks that pass in an event. */
 export const ticksIn = (event: ScheduledEvent): number => (event.type === 'tick' ? (event.by ?? 1) : 0)
 
+/** The same run with fewer steps: each stretch of ticks becomes one leap. */
+export function withAdjacentTicksMerged(events: readonly ScheduledEvent[]): ScheduledEvent[] {
+  const merged: ScheduledEvent[] = []
+  for (const event of events) {
+    const isAdjacent = event.type === 'tick' && merged.at(-1)?.type === 'tick'
+    merged.push(isAdjacent ? tickOf(ticksIn(merged.pop()!) + ticksIn(event)) : event)
+  }
+  return merged
+}
+
 export const hasLeap = ({ choices }: { readonly choices: readonly { readonly event: number }[] }): boolean =>
   choices.some(({ event }) => kindOf(event) === EVENT.tick && ticksOf(event) > 1)
 
