@@ -7,7 +7,7 @@ import { check, replay } from '../../api/index.js'
 import { buildWitness, Judge, shrunkTrace } from '../../explore/index.js'
 import { checkedTrace, explain } from '../../explore/judging/recorded.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
-import { catchModelError, type ModelError, type Run, type ScheduledEvent } from '../../kernel/index.js'
+import { catchModelError, type ModelError, type Run, replayEnabled, type ScheduledEvent } from '../../kernel/index.js'
 import { type AnyProperty, script, suite } from '../../properties/index.js'
 import { type ExportName, exportNames, exportTrace } from '../../traces/export/index.js'
 import {
@@ -35,7 +35,7 @@ function decidingRun(schedule: Schedule, property: AnyProperty): Run | undefined
 
 const lastTimeOf = ({ steps }: Trace): number | undefined => steps.at(-1)!.time
 /** The two forms of a run number their steps differently. */
-const withoutStepNumbers = (value: unknown): string => JSON.stringify(value).replace(/(step"?:? ?)\d+/gi, '$1')
+const withoutStepNumbers = (sentences: unknown): string => JSON.stringify(sentences).replace(/@\d+/g, '@')
 
 interface PropertyReader {
   readonly name: string
@@ -117,6 +117,11 @@ const RUN_READERS: readonly RunReader[] = [
     expected: [TTL, 2 * TTL, 2],
   },
   {
+    name: 'a replay with a clock that ends within the leap',
+    read: (schedule) => (replayEnabled(runOf([], leaseServer(), 5).system, schedule).view as LeaseView).time,
+    expected: 5,
+  },
+  {
     name: 'the message of an error',
     read: (schedule) =>
       describeModelError(catchModelError(() => runOf(schedule, leaseServer({ throws: true }))) as ModelError),
@@ -144,7 +149,10 @@ test('a script gives the same verdicts with a leap as with single ticks', async 
   const rules = TIMED_PROPERTIES.filter(({ property }) => property.kind !== 'sometimes')
   for (const schedule of [LEAPING, TICKING]) {
     const lines = schedule.map((event) => (event.type === 'invoke' ? { type: 'invoke', client: event.client } : event))
-    const properties = [...rules.map(({ property }) => property), script('two leases', lines as never)]
+    const properties = [
+      ...rules.map(({ property, title }) => ({ ...property, name: title })),
+      script('two leases', lines as never),
+    ]
     const { targets } = await check(suite(model as never, properties as never), options)
     expect(targets[0]!.properties.map(({ fromScript }) => fromScript !== undefined)).toEqual([
       ...rules.map(({ decidedAt }) => decidedAt !== undefined),

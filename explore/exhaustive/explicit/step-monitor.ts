@@ -37,7 +37,12 @@ const wordRead = (word: number): Read => [word, PROJECTION.itself, NO_NUMBER]
  * Watches a general rule or a refinement. `seen` receives the first state with a violating step. `leaping` is the system, if its clock
  * leaps.
  */
-export function watchSteps(rows: StepRows, judge: StepJudge, seen: (state: number) => void, leaping?: System): StepWatch {
+export function watchSteps(
+  rows: StepRows,
+  judge: StepJudge,
+  seen: (state: number) => void,
+  leaping?: System,
+): StepWatch {
   const { engine, words } = rows
   const watch = { readsNetwork: false, end: () => engine.wasm.endStepWatch(number) }
   const readsOf = (read: number): Read[] => {
@@ -70,7 +75,8 @@ export function watchSteps(rows: StepRows, judge: StepJudge, seen: (state: numbe
     const { isViolated, reads } = traceEndsOfLeap(system, judge, before, after, event)
     return { answer: isViolated ? SEEN : 0, read: reads.flatMap(readsOf) }
   }
-  const withoutLeaps = () => (judge instanceof GeneralStepJudge ? { step: general(judge) } : refinement(judge as RefinementJudge))
+  const withoutLeaps = () =>
+    judge instanceof GeneralStepJudge ? { step: general(judge) } : refinement(judge as RefinementJudge)
   const functions = leaping === undefined ? withoutLeaps() : { step: withLeaps(leaping) }
   const number = engine.watchSteps({ ...common, ...functions })
   return watch

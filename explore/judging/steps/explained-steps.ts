@@ -19,7 +19,10 @@ export class ExplainedSteps extends SystemSteps {
   }
 
   annotate(trace: Trace, run: Run): Trace {
-    return { ...trace, steps: withAbstractRun(trace.steps, this.judge, this.pathOf(run), this.pathOf(withLastTickAlone(run))) }
+    return {
+      ...trace,
+      steps: withAbstractRun(trace.steps, this.judge, this.pathOf(run), this.pathOf(withLastTickAlone(run))),
+    }
   }
 }
 
