@@ -68,7 +68,11 @@ export class TickByTick {
 
   #timesAroundLandmarks(state: State, first: number, last: number): number[] {
     this.#offsets ??= offsetsOf(this.system, this.property)
-    const anchors = new Set([0, ...numbersIn(contentOf(this.system, state))])
+    const stored = numbersIn(contentOf(this.system, state))
+    // A model may count from an epoch, which is then a constant far beyond the clock, and a part of each stored time.
+    const epochs = this.#offsets.filter((offset) => offset > last)
+    const sinceEpoch = stored.flatMap((time) => epochs.flatMap((epoch) => (time > epoch ? time - epoch : [])))
+    const anchors = new Set([0, ...stored, ...sinceEpoch])
     const times = new Set<number>()
     for (const offset of this.#offsets)
       for (const anchor of anchors) {
