@@ -1,5 +1,4 @@
 /** Translates the results of the searches beyond a clock's horizon into the ledger's facts. */
-import { PROPERTY_KINDS } from '../../kernel/base/property-kinds/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { unknownVerdict } from '../judging/unknown-cause.js'
 import type { LedgerFact } from '../verdicts/ledger/index.js'
@@ -31,7 +30,7 @@ const witnessFactOf = ({ trace, threw }: LateWitness): LedgerFact => ({
   type: 'witness',
   property: trace.property.name,
   source: 'search',
-  verdict: threw === undefined ? PROPERTY_KINDS[trace.property.kind].witnessVerdict : 'invalid',
+  verdict: threw === undefined && trace.verdict === 'holds' ? 'valid' : 'invalid',
   origin: { searchedSteps: trace.steps.length, ...(threw && { reason: threw }) },
   trace,
 })

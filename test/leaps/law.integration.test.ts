@@ -66,7 +66,7 @@ const PROPERTY_READERS: readonly PropertyReader[] = [
     name: 'the replay of a stored trace',
     async read(run, property, judge) {
       const stored = parseTrace(formatTrace(checkedTrace(run, property, judge, CONTEXT)), 'lease.json')
-      return (await replay(stored, { suite: suite(run.system.cluster.protocol, [property] as never) })).verdict
+      return (await replay(stored, { suite: suite(run.system.cluster.protocol as never, [property] as never) })).verdict
     },
     expected: () => 'invalid',
   },
@@ -141,22 +141,13 @@ test.each(RUN_READERS)('both runs are the same to $name', ({ read, expected }) =
   expect([read(LEAPING), read(TICKING)]).toEqual([expected, expected])
 })
 
-test('a script gives the same verdicts with a leap as with single ticks', async () => {
-  const { definition } = leaseServer()
-  // Within this horizon both scripts can be followed. No search runs, and no random run is long enough to get to half time.
-  const model = { ...leaseServer(), definition: { ...definition, clock: { horizon: TTL } } }
-  const options = { workers: 1, runs: 1, depth: 1, states: 0, database: false } as const
-  const rules = TIMED_PROPERTIES.filter(({ property }) => property.kind !== 'sometimes')
-  for (const schedule of [LEAPING, TICKING]) {
-    const lines = schedule.map((event) => (event.type === 'invoke' ? { type: 'invoke', client: event.client } : event))
-    const properties = [
-      ...rules.map(({ property, title }) => ({ ...property, name: title })),
-      script('two leases', lines as never),
-    ]
-    const { targets } = await check(suite(model as never, properties as never), options)
-    expect(targets[0]!.properties.map(({ fromScript }) => fromScript !== undefined)).toEqual([
-      ...rules.map(({ decidedAt }) => decidedAt !== undefined),
-      false,
-    ])
-  }
+test('a script with the leap violates the properties that the single ticks violate', async () => {
+  const rules = TIMED_PROPERTIES.filter(({ property }) => !isReachability(property))
+  const lines = LEAPING.map((event) => (event.type === 'invoke' ? { type: 'invoke', client: event.client } : event))
+  const named = rules.map(({ property, title }) => ({ ...property, name: title }))
+  const subject = suite(leaseServer() as never, [...named, script('two leases', lines as never)] as never)
+  // Without a search, only the script gets beyond the horizon.
+  const { targets } = await check(subject, { workers: 1, runs: 20, states: 0, database: false })
+  const violated = targets[0]!.properties.flatMap(({ name, verdict }) => (verdict === 'invalid' ? name : []))
+  expect(violated).toEqual(rules.flatMap(({ title, property }) => (decidingRun(TICKING, property) ? title : [])))
 })
