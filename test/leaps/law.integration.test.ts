@@ -146,8 +146,7 @@ test('a script with the leap violates the properties that the single ticks viola
   const lines = LEAPING.map((event) => (event.type === 'invoke' ? { type: 'invoke', client: event.client } : event))
   const named = rules.map(({ property, title }) => ({ ...property, name: title }))
   const subject = suite(leaseServer() as never, [...named, script('two leases', lines as never)] as never)
-  // Without a search, only the script gets beyond the horizon.
-  const { targets } = await check(subject, { workers: 1, runs: 20, states: 0, database: false })
-  const violated = targets[0]!.properties.flatMap(({ name, verdict }) => (verdict === 'invalid' ? name : []))
+  const { targets } = await check(subject, { workers: 1, runs: 20, database: false })
+  const violated = targets[0]!.properties.flatMap(({ name, fromScript }) => (fromScript === undefined ? [] : name))
   expect(violated).toEqual(rules.flatMap(({ title, property }) => (decidingRun(TICKING, property) ? title : [])))
 })
