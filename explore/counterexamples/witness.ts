@@ -8,8 +8,9 @@ import type { Judge } from '../judging/judge.js'
 import { reachedTrace } from '../judging/recorded.js'
 
 interface WitnessOptions {
-  readonly seed: number
-  readonly run: number
+  /** Both are null unless the run is one of the numbered random runs. */
+  readonly seed: number | null
+  readonly run: number | null
   readonly modelFile: string | null
   readonly shouldStop?: () => boolean
 }
@@ -25,7 +26,7 @@ export function buildWitness(
 ): Trace {
   if (!isReachability(property)) throw new Error(`expected a sometimes, got ${property.kind}`)
   const shrunk = shrinkRun(found, (candidate) => judge.reachedAt(candidate, property), { isQuick: true, shouldStop })
-  return reachedTrace(shrunk.run, property, {
+  return reachedTrace(judge.leaps.untilDecidingTick(shrunk.run, property), property, {
     modelFile,
     minimality: shrunk.isMinimal ? '1-minimal' : 'unshrunk',
     origin: { seed, run, steps: found.length },

@@ -6,8 +6,8 @@ import { EVENT } from '../../base/events/index.js'
 import type { ScheduledEvent } from '../../base/scheduled-event.js'
 import { kindOf, ticksOf } from '../events.js'
 
-/** A state holds the time in 32 bits, and a skew is added to it. In milliseconds, this is 23 days. */
-export const TIME_MAX = 2_000_000_000
+/** The last tick of any run. It leaves room for several of the most distant deadlines that a look ahead finds, and fits into a `tickEvent`. */
+export const TIME_MAX = 2 ** 44
 
 /** Pairs of a time, and the number of ticks that pass at once from there. Searches list that leap in the place of the single tick. */
 export type Timetable = readonly (readonly [from: number, ticks: number])[]
@@ -22,6 +22,16 @@ export const tickOf = (ticks: number): ScheduledEvent => (ticks === 1 ? { type: 
 
 /** The ticks that pass in an event. */
 export const ticksIn = (event: ScheduledEvent): number => (event.type === 'tick' ? (event.by ?? 1) : 0)
+
+/** The same run with fewer steps: each stretch of ticks becomes one leap. */
+export function withAdjacentTicksMerged(events: readonly ScheduledEvent[]): ScheduledEvent[] {
+  const merged: ScheduledEvent[] = []
+  for (const event of events) {
+    const isAdjacent = event.type === 'tick' && merged.at(-1)?.type === 'tick'
+    merged.push(isAdjacent ? tickOf(ticksIn(merged.pop()!) + ticksIn(event)) : event)
+  }
+  return merged
+}
 
 export const hasLeap = ({ choices }: { readonly choices: readonly { readonly event: number }[] }): boolean =>
   choices.some(({ event }) => kindOf(event) === EVENT.tick && ticksOf(event) > 1)
