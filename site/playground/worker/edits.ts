@@ -50,13 +50,13 @@ export class SourceError extends Error {
   }
 }
 
-/** Runs a parser on `text`. Acorn and Sucrase both give an offset with their errors, and repeat it in the message. */
+/** Runs a parser on `text`. Acorn gives an offset with its errors, and repeats it in the message. */
 export function parsing<T>(text: DerivedCode, parse: (code: string) => T): T {
   try {
     return parse(text.code)
   } catch (error) {
     const { pos, message } = error as Error & { readonly pos?: number }
     if (pos === undefined) throw error
-    throw new SourceError(message.replace(/^Error transforming \S+ | \(\d+:\d+\)$/g, ''), text.toSource(pos))
+    throw new SourceError(message.replace(/ \(\d+:\d+\)$/, ''), text.toSource(pos))
   }
 }

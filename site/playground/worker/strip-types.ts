@@ -1,11 +1,10 @@
 /**
- * Compiles TypeScript to an ES module. Sucrase removes the types, but silently changes the meaning of some programs. So its
- * output must have the syntax tree of the source without types, and anything else is refused.
+ * Compiles TypeScript to an ES module. The removal of a type can change the meaning of the code around it, as in
+ * `3 - 1 as number / 2`. So the output must have the syntax tree of the source without types, and anything else is refused.
  */
-import { decode } from '@jridgewell/sourcemap-codec'
 import { type Program, parse } from 'acorn'
-import { transform } from 'sucrase'
-import { applyEdits, type DerivedCode, type Edit, insert, lineStartsOf, parsing, SourceError } from './edits.js'
+import { applyEdits, type DerivedCode, type Edit, insert, parsing, SourceError } from './edits.js'
+import { eraseTypes } from './erase-types.js'
 import { findDifference, isErased, nodesOf, parseTypeScript, type TypeScriptNode } from './syntax-tree.js'
 
 function refuse(what: string, offset: number): never {
@@ -15,6 +14,8 @@ function refuse(what: string, offset: number): never {
 /** The constructs that need generated code. */
 const UNSUPPORTED: Readonly<Record<string, string>> = {
   Decorator: 'decorators',
+  TSExportAssignment: 'export =',
+  TSImportEqualsDeclaration: 'import =',
   TSModuleDeclaration: 'a namespace with values',
   TSParameterProperty: 'a parameter property',
 }
@@ -54,29 +55,11 @@ function prepare(source: string): DerivedCode {
   return applyEdits(original, [...enums.map(enumEdit), ...nodes.flatMap(separatorsOf)])
 }
 
-function runSucrase(typed: DerivedCode): DerivedCode {
-  const { code, sourceMap } = parsing(typed, (text) =>
-    transform(text, {
-      transforms: ['typescript'],
-      disableESTransforms: true,
-      filePath: 'model.ts',
-      sourceMapOptions: { compiledFilename: 'model.js' },
-    }),
-  )
-  const [lines, before, after] = [decode(sourceMap!.mappings), lineStartsOf(typed.code), lineStartsOf(code)]
-  const toSource = (offset: number): number => {
-    const line = after.findLastIndex((start) => start <= offset)
-    const [, , sourceLine = line, column = 0] = lines[line]?.findLast(([start]) => after[line]! + start <= offset) ?? []
-    return typed.toSource((before[sourceLine] ?? typed.code.length) + column)
-  }
-  return { code, toSource }
-}
-
 /** Throws `SourceError`. */
 export function stripTypes(source: string): DerivedCode & { readonly program: Program } {
   const typed = prepare(source)
   const tree = parsing(typed, parseTypeScript)
-  const plain = runSucrase(typed)
+  const plain = { ...typed, code: eraseTypes(typed.code, tree) }
   const program = parsing(plain, (code) => parse(code, { ecmaVersion: 'latest', sourceType: 'module' }))
   const different = findDifference(tree, program, tree)
   if (different !== undefined) refuse('this faithfully (try parentheses, or one line)', typed.toSource(different.start))

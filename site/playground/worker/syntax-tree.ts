@@ -21,13 +21,16 @@ export const parseTypeScript = (code: string): TypeScriptNode =>
 const isNode = (value: unknown): value is TypeScriptNode =>
   typeof value === 'object' && value !== null && 'type' in value
 
-export function nodesOf(value: unknown): TypeScriptNode[] {
-  if (typeof value !== 'object' || value === null) return []
-  const below = Object.entries(value).flatMap(([key, child]) => (key === 'loc' ? [] : nodesOf(child)))
-  return isNode(value) ? [value, ...below] : below
-}
+export const childrenOf = (node: TypeScriptNode): TypeScriptNode[] => Object.values(node).flat().filter(isNode)
 
-const WRAPPER = /^(TS(As|Satisfies|NonNull|Instantiation)Expression|TSTypeAssertion|ChainExpression)$/
+export const nodesOf = (node: TypeScriptNode): TypeScriptNode[] => [node, ...childrenOf(node).flatMap(nodesOf)]
+
+/** Whether a statement imports or exports names, and declares nothing. */
+export const isModuleList = ({ type, declaration }: TypeScriptNode): boolean =>
+  /^(Import|Export\w+)Declaration$/.test(type) && !declaration
+
+/** The nodes that stand for the expression within them. */
+export const WRAPPER = /^(TS(As|Satisfies|NonNull|Instantiation)Expression|TSTypeAssertion|ChainExpression)$/
 const TYPE_ONLY = /^(TS(Interface|TypeAlias)Declaration|TSDeclare(Function|Method)|TSIndexSignature|EmptyStatement)$/
 
 /** Whether an element of a list has no effect of its own at run time. */
@@ -39,7 +42,8 @@ export function isErased(node: unknown): boolean {
   if (type === 'TSModuleBlock') return (body as unknown[]).every(isErased)
   if (type === 'MethodDefinition') return isErased(node.value)
   // Lists of imports and exports lose the names that are types.
-  if (/^(Import|Export\w+)Declaration$/.test(type)) return !declaration || isErased(declaration)
+  if (isModuleList(node)) return true
+  if (declaration) return isErased(declaration)
   return type === 'Identifier' && node.name === 'this'
 }
 
