@@ -14,6 +14,12 @@ export function changesBetween(before: Json, after: Json, path: readonly string[
   return entryChanges(left?.entries ?? new Map(), right?.entries ?? new Map(), path)
 }
 
+/** Unlike a node, an observer may hold a single value, such as a number. Its change has an empty path. */
+export function observedChanges(before: Json, after: Json): Change[] {
+  const isSingleValue = entriesOf(before) === undefined && entriesOf(after) === undefined
+  return isSingleValue && before !== after ? [{ path: [], before, after }] : changesBetween(before, after)
+}
+
 function entryChanges(left: Entries, right: Entries, path: readonly string[]): Change[] {
   const names = [...new Set([...left.keys(), ...right.keys()])]
   return names.flatMap((name): Change[] => {

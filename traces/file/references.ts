@@ -73,7 +73,7 @@ class References {
 
   private lasso({ lasso, steps, verdict, property: { kind } }: Trace): void {
     const neverEnds = isLiveness({ kind })
-    if (lasso === undefined ? neverEnds && verdict !== 'unknown' : !requiresProgress({ kind }))
+    if (lasso === undefined ? neverEnds && verdict === undefined : !requiresProgress({ kind }))
       this.report(
         lasso === undefined ? ['property', 'kind'] : ['lasso'],
         neverEnds
