@@ -4,6 +4,7 @@
  * are JSON-serialisable.
  */
 import type { Json, ScheduledEvent } from '../../kernel/index.js'
+import type { ExtendedClock } from '../../kernel/system/time/index.js'
 import type { Report, ReportChoice, ReportTone } from './report.js'
 
 export interface StepperSetting {
@@ -18,12 +19,16 @@ export interface StepperSetting {
   readonly workload?: readonly (readonly Json[])[]
   /** The stream from which real code draws its random values, unless it is the usual one. */
   readonly stream?: number
+  /** The clock of a trace that leaps, or that goes past the declared horizon. */
+  readonly clock?: ExtendedClock
   /** The target property; null for whichever is violated first. */
   readonly property: string | null
 }
 
 export interface StepperOffer {
   readonly protocol: string
+  /** The name of the suite's own protocol, if that is a variant of another. A setting selects it with `variant: null`. */
+  readonly baseVariant: string | null
   readonly source: string | null
   readonly variants: readonly {
     readonly name: string
@@ -123,7 +128,7 @@ export interface Stepper {
     seed: number,
   ): Promise<StepperRunResult>
   compare(setting: StepperSetting, variant: string, path: readonly ScheduledEvent[]): Promise<StepperCompared>
-  /** Returns the path as the text of a trace file. */
+  /** Returns the path as the text of a trace file. Rejects if one of its events is not enabled. */
   trace(setting: StepperSetting, path: readonly ScheduledEvent[]): Promise<string>
 }
 

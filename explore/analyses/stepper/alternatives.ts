@@ -19,6 +19,7 @@ import type { Judge } from '../../judging/judge.js'
 import type { RandomSource } from '../../walks/schedulers/index.js'
 import { uniform } from '../../walks/schedulers/uniform.js'
 import { seededSource } from '../../walks/seeded-source.js'
+import { resolveResumed, withRestOfLeap, withSingleTick } from './leaps.js'
 
 interface Alternative {
   readonly event: ScheduledEvent
@@ -99,17 +100,21 @@ export function takenOption(
   )
 }
 
-/** Lists the distinct enabled events, protocol steps before faults. An action with too many outcomes gives a sample. */
+/**
+ * Lists the distinct enabled events: protocol steps, faults, and then a leap, which thus changes no position that a link holds.
+ * An action with too many outcomes gives a sample.
+ */
 export function optionsAt(system: System, state: State): Option[] {
   const [steps, faults]: [number[], number[]] = [[], []]
   system.enabled(state, steps, faults)
   const seen = new Set<string>()
-  return [...steps, ...faults].flatMap((code, i) =>
+  const leaps = steps.map((code) => withRestOfLeap(system, state, code)).filter((code) => code !== withSingleTick(code))
+  return [...steps.map(withSingleTick), ...faults, ...leaps].flatMap((code) =>
     choicesOf(system, state, code).flatMap(({ choice, event, isSampled }): Option[] => {
       const text = canonicalText(event as Json)
       if (seen.has(text)) return []
       seen.add(text)
-      return [{ choice, event, text, isSampled, isFault: i >= steps.length }]
+      return [{ choice, event, text, isSampled, isFault: faults.includes(code) }]
     }),
   )
 }
@@ -147,7 +152,7 @@ export function resumeWith(
   run.take(choice)
   let skipped = 0
   for (const event of schedule) {
-    const next = run.resolve(event)
+    const next = resolveResumed(run, event)
     if (next === undefined) skipped += 1
     else run.take(next)
   }
@@ -198,8 +203,9 @@ export function continueRandomly(run: Run, random: RandomSource, depthMax: numbe
   while (run.length < depthMax) {
     const [steps, faults]: [number[], number[]] = [[], []]
     run.system.enabled(run.last, steps, faults)
-    const event = steps.length + faults.length === 0 ? undefined : policy.choose(run.last, steps, faults)
-    if (event === undefined) return run
+    const chosen = steps.length + faults.length === 0 ? undefined : policy.choose(run.last, steps, faults)
+    if (chosen === undefined) return run
+    const event = withRestOfLeap(run.system, run.last, chosen)
     const alternative = drawAlternative(run.system, run.last, event, random)
     if (alternative !== undefined) run.take({ event, alternative })
     else if (++misses > depthMax) break

@@ -1,12 +1,14 @@
 /** Extends a path to a goal by random runs, and shortens the continuation. */
+import { noSuchName } from '../../../kernel/base/index.js'
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { canonicalText, type Json, localJson, type Run, type ScheduledEvent } from '../../../kernel/index.js'
-import { entryName } from '../../../traces/index.js'
+import { entriesOf, entryName } from '../../../traces/index.js'
 import type { StepperGoal } from '../../../traces/report/index.js'
 import { firstIndex } from '../../judging/judge.js'
 import { schedulerDefault } from '../../walks/schedulers/index.js'
 import { seededSource } from '../../walks/seeded-source.js'
 import { continueRandomly } from './alternatives.js'
+import { resolveResumed } from './leaps.js'
 import type { ReplayedPath, Session } from './session.js'
 import { StepperRequestError } from './validation.js'
 
@@ -20,6 +22,12 @@ const COUNT_MAX = 10_000
 /** Returns the number of steps after which a run first reaches the goal, or `undefined` if it does not. */
 type GoalTest = (run: Run) => number | undefined
 
+interface Goal {
+  readonly reaches: GoalTest
+  /** Throws `StepperRequestError` if the runs so far suggest that the goal itself is a mistake. */
+  readonly expectMeaningful?: () => void
+}
+
 export interface GoalResult {
   /** The enabled events of the path, followed by the continuation. */
   readonly found?: readonly ScheduledEvent[]
@@ -28,10 +36,10 @@ export interface GoalResult {
   readonly depth: number
 }
 
-/** Deterministic for a given seed. Throws `StepperRequestError` if the goal names an unknown property or node. */
+/** Deterministic for a given seed. Throws `StepperRequestError` if the goal names an unknown property, node or field. */
 export function seekGoal(session: Session, { run }: ReplayedPath, goal: StepperGoal, seed: number): GoalResult {
   if (goal.type === 'steps') return randomWalk(run, goal.count, seed)
-  const reaches = goalTestOf(session, goal)
+  const { reaches, expectMeaningful } = goalOf(session, goal)
   if (reaches(run) !== undefined) return { found: run.schedule(), tried: 0, depth: DEPTH }
   for (let i = 0; i < RUNS_MAX; i++) {
     const other = run.prefix(run.length)
@@ -41,6 +49,7 @@ export function seekGoal(session: Session, { run }: ReplayedPath, goal: StepperG
     const found = shorten(other.prefix(end), run.length, reaches)
     return { found: found.schedule(), tried: i + 1, depth: DEPTH }
   }
+  expectMeaningful?.()
   return { tried: RUNS_MAX, depth: DEPTH }
 }
 
@@ -52,21 +61,23 @@ function randomWalk(run: Run, count: number, seed: number): GoalResult {
   return { ...(other.length === run.length ? {} : { found: other.schedule() }), tried: 1, depth: count }
 }
 
-function goalTestOf(session: Session, goal: Exclude<StepperGoal, { type: 'steps' }>): GoalTest {
+function goalOf(session: Session, goal: Exclude<StepperGoal, { type: 'steps' }>): Goal {
   const { judge } = session
   switch (goal.type) {
     case 'property': {
       const property = session.propertyNamed(goal.name)
-      return (run) => (isReachability(property) ? judge.reachedAt(run, property) : judge.failsAt(run, property))
+      return {
+        reaches: (run) => (isReachability(property) ? judge.reachedAt(run, property) : judge.failsAt(run, property)),
+      }
     }
     case 'quiet':
-      return (run) => firstIndex(run, (state) => judge.isQuiescent(state))
+      return { reaches: (run) => firstIndex(run, (state) => judge.isQuiescent(state)) }
     case 'field':
-      return fieldGoalTest(session, goal)
+      return fieldGoalOf(session, goal)
   }
 }
 
-function fieldGoalTest({ system }: Session, { node, path, value }: Extract<StepperGoal, { type: 'field' }>): GoalTest {
+function fieldGoalOf({ system }: Session, { node, path, value }: Extract<StepperGoal, { type: 'field' }>): Goal {
   const at = system.cluster.nodes.findIndex(({ id }) => id === node)
   const observer = system.observers.names.indexOf(node)
   if (at < 0 && observer < 0)
@@ -76,17 +87,46 @@ function fieldGoalTest({ system }: Session, { node, path, value }: Extract<Stepp
   const wanted = canonicalText(value)
   // Cache by local state, since most steps leave a given node unchanged.
   const known = new Map<number, boolean>()
-  return (run) =>
+  const names = new PathNames(path)
+  const reaches: GoalTest = (run) =>
     firstIndex(run, (state) => {
       const id = at < 0 ? state[system.at.observers]! : state[at]!
       let is = known.get(id)
       if (is === undefined) {
-        const held = statePartAt(at < 0 ? system.observers.jsonOf(id, observer) : localJson(system, id), path)
+        const json = at < 0 ? system.observers.jsonOf(id, observer) : localJson(system, id)
+        names.add(json)
+        const held = statePartAt(json, path)
         is = held !== undefined && canonicalText(held) === wanted
         known.set(id, is)
       }
       return is
     })
+  return { reaches, expectMeaningful: () => names.expectFields(node) }
+}
+
+/** The fields that states have along a path. A state may gain a field, so only one that none of them has is taken for misspelt. */
+class PathNames {
+  /** By the position in the path. It stays empty for a map, set or list, which another run may give more entries. */
+  readonly #fields: readonly Set<string>[]
+
+  constructor(readonly path: readonly string[]) {
+    this.#fields = path.map(() => new Set())
+  }
+
+  add(state: Json): void {
+    for (const [i, fields] of this.#fields.entries()) {
+      const part = entriesOf(statePartAt(state, this.path.slice(0, i)) ?? null)
+      if (part?.kind === 'record') for (const name of part.entries.keys()) fields.add(name)
+    }
+  }
+
+  expectFields(node: string): void {
+    for (const [i, fields] of this.#fields.entries()) {
+      if (fields.size === 0 || fields.has(this.path[i]!)) continue
+      const where = `of ${[node, ...this.path.slice(0, i)].join('.')}`
+      throw new StepperRequestError(noSuchName('field', this.path[i]!, [...fields], { where }))
+    }
+  }
 }
 
 /** Returns the part of a state at a path, in the notation of state changes. */
@@ -130,7 +170,7 @@ function without(run: Run, from: number, size: number): Run {
   const rest = run.schedule().slice(from + size)
   const other = run.prefix(from)
   for (const event of rest) {
-    const choice = other.resolve(event)
+    const choice = resolveResumed(other, event)
     if (choice !== undefined) other.take(choice)
   }
   return other

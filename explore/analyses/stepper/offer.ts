@@ -1,5 +1,5 @@
 /** The settings that a stepper offers, and the setting in which a trace starts. */
-import { isScript } from '../../../kernel/base/property-kinds/index.js'
+import { isQuiescenceProperty, isScript } from '../../../kernel/base/property-kinds/index.js'
 import {
   type AnyProtocol,
   BUDGETS,
@@ -11,19 +11,21 @@ import {
   toJson,
 } from '../../../kernel/index.js'
 import { type BudgetName, buildCluster } from '../../../kernel/system/index.js'
+import { type ExtendedClock, TIME_MAX } from '../../../kernel/system/time/index.js'
 import { propertiesFor, type Suite } from '../../../properties/index.js'
-import { sharedBoundOf, type Trace, traceProperty } from '../../../traces/index.js'
+import { sharedBoundOf, systemOptionsOf, type Trace, traceProperty } from '../../../traces/index.js'
 import type { StepperOffer, StepperSetting } from '../../../traces/report/index.js'
 import { configNameOf, optionsOf } from './session.js'
 
 type Budgets = Readonly<Record<string, number | null>>
 
 export function offerOf(suite: Suite, begin: Pick<StepperOffer, 'setting' | 'path'>): StepperOffer {
-  const { definition, name } = suite.protocol
+  const { definition, name, variant } = suite.protocol
   const configs = Object.keys(definition.configs)
   const budgets = usableBudgets(suite.protocol)
   return {
     protocol: name,
+    baseVariant: variant,
     source: definition.source ?? null,
     variants: suite.variants.map(({ protocol, about, caughtBy, config }) => ({
       name: protocol.variant!,
@@ -93,13 +95,26 @@ export function settingOfTrace(suite: Suite, trace: Trace): StepperSetting {
     ...(named === undefined ? base : { ...short, config: named }),
     property: targetProperty,
   }
-  const faults = faultsOf(suite, setting, trace)
-  return Object.keys(faults).length === 0 ? setting : { ...setting, faults }
+  const protocol = suite.variants.find((each) => each.protocol.variant === setting.variant)?.protocol ?? suite.protocol
+  const { cluster } = new System(protocol, optionsOf(setting.config, setting))
+  const faults = faultsOf(cluster, trace)
+  const clock = explorationClockOf(trace, protocol)
+  return { ...setting, ...(Object.keys(faults).length > 0 && { faults }), ...(clock && { clock }) }
 }
 
-function faultsOf(suite: Suite, setting: StepperSetting, trace: Trace): Record<string, number | null> {
-  const variant = suite.variants.find(({ protocol }) => protocol.variant === setting.variant)
-  const { budgets } = new System(variant?.protocol ?? suite.protocol, optionsOf(setting.config, setting)).cluster
+/**
+ * The clock for other steps than those of a trace, unless it is the declared one. It has the leaps of a replay. If the trace goes
+ * past the horizon, time does not end with it: one more tick before a deadline would otherwise seem to prevent the violation.
+ * A `finally` is the exception, because a run can be finished for want of time.
+ */
+export function explorationClockOf(trace: Trace, protocol: AnyProtocol): ExtendedClock | undefined {
+  const { lastTick = 0, leaps = [], ...options } = systemOptionsOf(trace, protocol)
+  if (lastTick > (buildCluster(protocol, options).declaredHorizon ?? Infinity))
+    return { lastTick: isQuiescenceProperty(trace.property) ? lastTick : TIME_MAX, leaps }
+  return leaps.length > 0 ? { lastTick, leaps } : undefined
+}
+
+function faultsOf({ budgets }: System['cluster'], trace: Trace): Record<string, number | null> {
   const limits = BUDGETS.map((name) => {
     const recorded = Object.hasOwn(trace.budgets, name) ? trace.budgets[name]! : 0
     const has = limitOf(budgets[name])

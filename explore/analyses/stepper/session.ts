@@ -13,6 +13,7 @@ import { type AnyProperty, propertiesFor, type Suite } from '../../../properties
 import { StepRecorder, type TraceStep } from '../../../traces/index.js'
 import type { StepperSetting, StepTextCache } from '../../../traces/report/index.js'
 import { Judge } from '../../judging/judge.js'
+import { resolveResumed } from './leaps.js'
 import { StepperRequestError } from './validation.js'
 
 export interface ReplayedPath {
@@ -86,7 +87,7 @@ export class Session {
     const skipped = (cached?.skipped ?? []).filter((index) => index < shared)
     const run = cached === undefined ? new Run(this.#system) : cached.run.prefix(shared - skipped.length)
     for (let index = shared; index < path.length; index++) {
-      const choice = run.resolve(path[index]!)
+      const choice = resolveResumed(run, path[index]!)
       if (choice === undefined) skipped.push(index)
       else run.take(choice)
     }
@@ -156,11 +157,13 @@ export function configNameOf({ protocol }: Suite, { config, madeFrom }: StepperS
 /** Converts a setting to system options, in which an unlimited budget is `Infinity` rather than `null`. */
 export function optionsOf(
   config: StepperSetting['config'],
-  { faults = {}, workload, stream }: Pick<StepperSetting, 'faults' | 'workload' | 'stream'>,
+  { faults = {}, workload, stream, clock }: Pick<StepperSetting, 'faults' | 'workload' | 'stream' | 'clock'>,
 ): SystemOptions {
   return {
     config,
     stream,
+    lastTick: clock?.lastTick,
+    leaps: clock?.leaps,
     faults: Object.fromEntries(Object.entries(faults).map(([name, limit]) => [name, limit ?? Infinity])),
     ...(workload === undefined ? {} : { workload }),
   }

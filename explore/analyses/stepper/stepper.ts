@@ -127,6 +127,11 @@ class SuiteStepper implements Stepper {
 
   async trace(setting: StepperSetting, path: readonly ScheduledEvent[]): Promise<string> {
     const { session, taken, origin } = this.#side(setting, path)
+    // The run without that step may have another verdict.
+    if (taken.skipped.length > 0)
+      throw new StepperRequestError(
+        `this run cannot be saved: the model does not allow its step ${taken.skipped[0]! + 1}`,
+      )
     const judgement = judgementOf(session, taken)
     // A counterexample ends at its violation.
     const { step = taken.run.length } = judgement

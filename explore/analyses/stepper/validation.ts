@@ -2,6 +2,7 @@
 import { isRecord } from '../../../kernel/base/index.js'
 import { BUDGETS, type Json, type ScheduledEvent } from '../../../kernel/index.js'
 import { EVENT_TYPES, type EventDefinition, eventDefinitionOf } from '../../../kernel/system/index.js'
+import { TIME_MAX } from '../../../kernel/system/time/index.js'
 import type { StepperGoal, StepperSetting } from '../../../traces/report/index.js'
 
 /** An invalid request. The message is meant for its sender. */
@@ -56,6 +57,7 @@ function expectEvent(event: unknown, location: string): void {
   for (const [field, what] of Object.entries(FIELDS[kind.of]))
     if (!VALIDATORS[what](event[field]))
       throw new StepperRequestError(`expected ${what} as ${location}.${field}, got ${excerpt(event[field])}`)
+  if (event.type === 'tick' && event.by !== undefined) expectInteger(event.by, `${location}.by`, 1, TIME_MAX)
   if (event.choice !== undefined && typeof event.choice !== 'string')
     throw new StepperRequestError(`expected a name as ${location}.choice, got ${excerpt(event.choice)}`)
 }
@@ -63,7 +65,7 @@ function expectEvent(event: unknown, location: string): void {
 /** Throws `StepperRequestError` unless the value is a well-formed setting. Its names are not resolved here. */
 export function expectSetting(value: unknown): StepperSetting {
   if (!isRecord(value)) throw new StepperRequestError(`expected an object as setting, got ${excerpt(value)}`)
-  const { variant, config, madeFrom, faults, workload, stream, property } = value
+  const { variant, config, madeFrom, faults, workload, stream, clock, property } = value
   if (variant !== null && typeof variant !== 'string')
     throw new StepperRequestError(`expected the name of a variant or null as setting.variant, got ${excerpt(variant)}`)
   if (typeof config !== 'string' && !isRecord(config))
@@ -81,7 +83,19 @@ export function expectSetting(value: unknown): StepperSetting {
   if (stream !== undefined && !(Number.isInteger(stream) && (stream as number) > 0))
     throw new StepperRequestError(`expected a positive integer as setting.stream, got ${excerpt(stream)}`)
   if (faults !== undefined) expectFaults(faults)
+  if (clock !== undefined) expectClock(clock)
   return value as unknown as StepperSetting
+}
+
+function expectClock(clock: unknown): void {
+  const { lastTick, leaps = [] } = isRecord(clock) ? clock : {}
+  expectInteger(lastTick, 'setting.clock.lastTick', 0, TIME_MAX)
+  if (!Array.isArray(leaps) || !leaps.every(Array.isArray))
+    throw new StepperRequestError(`expected pairs of a time and a length as setting.clock.leaps, got ${excerpt(leaps)}`)
+  for (const [i, [from, ticks]] of leaps.entries()) {
+    expectInteger(from, `the time of setting.clock.leaps[${i}]`, 0, TIME_MAX)
+    expectInteger(ticks, `the length of setting.clock.leaps[${i}]`, 1, TIME_MAX)
+  }
 }
 
 function expectFaults(faults: unknown): void {
