@@ -104,6 +104,14 @@ function lastStepOf(trace: Trace) {
 }
 
 describe('a step', () => {
+  test.each<[Json, Json, string]>([
+    [{ $map: [] }, { $map: [[1, 1]] }, 'q[1] = 1'],
+    [{ $map: [['a', 'a']] }, { $map: [] }, 'q.a removed (was a)'],
+    [{ $set: [] }, { $set: [1] }, 'q added 1'],
+  ])('from %j to %j tells the entry of a map from the member of a set', (before, after, text) => {
+    expect(lastStepOf(traceThrough({ q: before }, { q: after })).node).toEqual([text])
+  })
+
   test.each<[string, Json, Json, string]>([
     ['takes the first', jobs(1, 2, 3), jobs(2, 3), 'q − {id 1, owner ann}'],
     ['takes one from the middle', jobs(1, 2, 3), jobs(1, 3), 'q − {id 2, owner bob}'],

@@ -30,6 +30,7 @@ const TITLES: Readonly<Record<string, string>> = {
   CHANGE: 'Fix',
   SETTINGS: 'Settings',
   NOTE: 'Note',
+  SCOPE: 'Scope',
 }
 
 export const noteTitle = ({ label }: Note): string => TITLES[label] ?? label

@@ -1,7 +1,7 @@
 /** The changes of a step as a reader sees them: a list that lost or gained elements names those, and not its positions. */
 import { getOrInsert } from '../kernel/base/index.js'
 import type { Json } from '../kernel/index.js'
-import { entriesOf } from './entries.js'
+import { entriesOf, entryName } from './entries.js'
 import { type ElementEdit, editedElements, isIndex, type ValueReader } from './list-edit.js'
 import { nodeStates, withChange } from './states.js'
 import type { StateChange, Trace, TraceStep } from './trace.js'
@@ -10,11 +10,19 @@ import type { StateChange, Trace, TraceStep } from './trace.js'
 export interface ShownChange extends StateChange {
   /** Present if the path ends in the position of an element that left or entered a list. */
   readonly edit?: ElementEdit
+  /** Present for an entry of a map whose value equals its key. The change alone looks like that of a set's member. */
+  readonly isMapEntry?: true
 }
 
 type Replacements = Map<StateChange, readonly ShownChange[]>
 
 const JSON_READER: ValueReader<Json> = { open: entriesOf, scalarOf: (value) => value }
+
+/** Whether a value that came or went is its own name, as each member of a set is. */
+export function isNamedByValue({ path, before, after }: Omit<StateChange, 'node'>): boolean {
+  if (path.length === 0 || (before !== undefined && after !== undefined)) return false
+  return entryName(before ?? after ?? null) === path.at(-1)
+}
 
 /** Returns one change for each element that left or entered the list at `path`, or `undefined` if that does not describe it. */
 export function elementChanges(
@@ -41,7 +49,7 @@ const replacementsByTrace = new WeakMap<Trace, Replacements>()
 /** @param step A step of the trace, or a copy with the changes of only some fields. */
 export function shownStep(trace: Trace, step: TraceStep): TraceStep {
   const { changes, observed } = step
-  if (![...changes, ...observed].some(({ path }) => path.some(isIndex))) return step
+  if (![...changes, ...observed].some((change) => change.path.some(isIndex) || isNamedByValue(change))) return step
   const replacements = getOrInsert(replacementsByTrace, trace, () => replacementsIn(trace))
   return { ...step, changes: replaced(changes, replacements), observed: replaced(observed, replacements) }
 }
@@ -86,6 +94,10 @@ function findLists(
   const [left, right] = [entriesOf(before)?.entries, entriesOf(after)?.entries]
   // The changes of an edited trace may contradict its states. They are then shown as they are.
   if (changes.some((change) => change.before !== undefined && !left?.has(change.path[depth] ?? ''))) return
+  if (entriesOf(after)?.kind === 'map')
+    for (const change of changes)
+      if (change.path.length === depth + 1 && isNamedByValue(change))
+        replacements.set(change, [{ ...change, isMapEntry: true }])
   const elements = elementChanges(before, after, first.path.slice(0, depth))
   if (elements?.length) {
     const shown = elements.map((element) => ({ node: first.node, ...element }))

@@ -25,6 +25,8 @@ export const SUMMARY = { size: 12, line: 16, linesMax: 3 } as const
 export const WORDS_PADDING = 14
 /** Width of one label character. */
 export const LABEL_CHARACTER = 6.25
+/** The space between the names of two lanes. */
+const NAME_MARGIN = 3
 
 /** Stub of an undelivered message: its height, its spacing from others of the same step, and its horizontal length. */
 const STUB = { down: 20, apart: 11, along: 20 } as const
@@ -66,7 +68,11 @@ export class Geometry {
     const leastWords = WORDS_MIN - 30
     this.isStacked = mayStack && GUTTER + count * GAP_MIN + leastWords > width
     const [beside, leastGap] = this.isStacked ? [0, STACKED.gap] : [words, GAP_MIN]
-    this.gap = Math.floor(Math.max(leastGap, Math.min(GAP_MAX, (width - GUTTER - beside) / count)))
+    const gap = Math.floor(Math.max(leastGap, Math.min(GAP_MAX, (width - GUTTER - beside) / count)))
+    // In a page, the captions give up some of their share if every lane can then have its whole name.
+    const named = Math.ceil(Math.max(...report.lanes.map(({ name }) => name.length)) * LABEL_CHARACTER) + NAME_MARGIN
+    const hasRoomForNames = mayStack && !this.isStacked && GUTTER + count * named + WORDS_MIN <= width
+    this.gap = hasRoomForNames ? Math.max(gap, Math.min(GAP_MAX, named)) : gap
     this.lanesWidth = this.gap * count
     this.wordsLeft = GUTTER + (this.isStacked ? 0 : this.lanesWidth)
     this.wordsWidth = Math.max(leastWords, width - this.wordsLeft)

@@ -49,7 +49,10 @@ export function diagramMarks(
     const message = report.messages[i]!
     return messageMarks(message, geometry, {
       original: index.originalOf(message),
-      isCrowded: crowded.has(sideOf(message)),
+      isCrowded:
+        message.end === undefined
+          ? operations.some((each) => isAboveCall(message, index.stubOf(i), each, geometry))
+          : crowded.has(sideOf(message)),
       isChosen: i === emphasis.followed,
       stub: index.stubOf(i),
     })
@@ -76,6 +79,17 @@ const sideOf = ({ end, from, to }: ReportMessage): string => `${end?.step} ${fro
 /** Key for the row, side and lane from which a response leaves, comparable with `sideOf`. */
 const responseSide = ({ lane, end }: ReportOperation): string[] =>
   end?.by === undefined ? [] : [`${end.step} ${lane > end.by ? 'right' : 'left'} ${end.by}`]
+
+/** The height of a label, with its distance from the arrow. */
+const LABEL_HEIGHT = 16
+
+/** Whether the stub of a message in flight hangs down to the label of a call, which is in the next row and beside its client. */
+function isAboveCall(message: ReportMessage, stub: number, call: ReportOperation, geometry: Geometry): boolean {
+  if (call.asked === undefined || call.beganAt !== message.sentAt + 1) return false
+  const gapOf = (lane: number, towards: number): number => (towards > lane ? lane : lane - 1)
+  const isInSameGap = gapOf(message.from, message.to) === gapOf(call.lane, call.asked)
+  return isInSameGap && geometry.endOf(message, stub).y > geometry.y(call.beganAt) - LABEL_HEIGHT
+}
 
 const TONES = { plain: 'ink', message: 'message', client: 'client', fault: 'ink', good: 'ink' } as const
 

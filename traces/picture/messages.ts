@@ -7,7 +7,7 @@ const LOOP_WIDTH = 26
 
 export interface MessageStyle {
   readonly original?: ReportMessage | undefined
-  /** Whether a response arrow occupies the same side of the row in which the message arrives. */
+  /** Whether the arrow of an operation is where the label would be: beside the arrival, or below the end of a stub. */
   readonly isCrowded: boolean
   readonly isChosen: boolean
   /** Position of an undelivered message among those that the same step sends to the same side. */
@@ -45,7 +45,7 @@ export function messageMarks(
   const text = isLoop
     ? label(start.x + LOOP_WIDTH, end.y - 6, `${message.id} ${message.type}`, { fill: ink })
     : message.end === undefined
-      ? stubLabelOf(message, geometry, end, isChosen, ink)
+      ? stubLabelOf(message, geometry, end, emphasis, ink)
       : labelOf(message, start, end, { ...emphasis, isCrowded }, ink)
   return { arrow, label: { ...text, class: `message-label ${how}`, key: `label ${message.id}` } }
 }
@@ -93,17 +93,17 @@ export const openEnd = ({ x, y }: Point): Mark => ({
   attributes: { cx: x, cy: y, r: 3 },
 })
 
-/** Names the type of a message in flight too, if that fits before the next lane. */
+/** Names the type of a message in flight too, if that fits before the next lane and covers no other label. */
 function stubLabelOf(
   { id, type, from, to }: ReportMessage,
   geometry: Geometry,
   end: Point,
-  bold: boolean,
+  { isChosen: bold, isCrowded }: MessageStyle,
   fill: Ink,
 ): Mark {
   const [start, gap] = [geometry.x(from), (geometry.x(to) - geometry.x(from)) / Math.abs(to - from)]
   const x = end.x + Math.sign(gap) * 7
-  const text = firstFittingLabel([`${id} ${type}`, id], Math.abs(gap) - Math.abs(x - start) - 4)
+  const text = isCrowded ? id : firstFittingLabel([`${id} ${type}`, id], Math.abs(gap) - Math.abs(x - start) - 4)
   return label(x, end.y + 4, text, { fill, bold, anchor: gap > 0 ? 'start' : 'end' })
 }
 

@@ -36,17 +36,14 @@ export function operationMark(operation: ReportOperation, geometry: Geometry): M
       ? horizontalArrow(x, geometry.x(asked), top, [call, brief, brief.split(' ')[0] ?? '', ''], x)
       : []),
     ...(end !== undefined && isDrawn(end.by) && !folding.isFolded(end.step)
-      ? horizontalArrow(
-          geometry.x(end.by),
-          x,
-          bottom,
-          [end.result, end.type === 'ok' ? '= ok' : end.type],
-          x,
-          isInstant,
-        )
+      ? horizontalArrow(geometry.x(end.by), x, bottom, [end.result, shortResultOf(end)], x, isInstant)
       : []),
   ])
 }
+
+/** A value that does not fit is elided, since `ok` would read as that value. */
+const shortResultOf = ({ type, result }: NonNullable<ReportOperation['end']>): string =>
+  type !== 'ok' ? type : result === '= ok' ? result : '= …'
 
 /** Draws a horizontal arrow, labelled next to the client, whose lane is at `at`. */
 function horizontalArrow(

@@ -1,7 +1,7 @@
 /** Converts trace steps to report steps with their descriptions. */
 
 import { eventDefinitionOf } from '../../kernel/base/events/index.js'
-import { overtakesOf } from '../render/ingredients.js'
+import { neededOvertakes, overtakesOf } from '../render/ingredients.js'
 import { nodeKey } from '../render/lanes.js'
 import { actorOf, type Scene, timerKey } from '../render/scene.js'
 import { escapeInvisible } from '../render/text.js'
@@ -38,8 +38,10 @@ export function stepsOf(
 ): ReportStep[] {
   const { trace, mentioned } = context.scene
   const why = [...mentioned, ...(trace.reads ?? [])].join(' ')
-  // A narrow diagram keeps each arrow within its row, so it cannot show this.
-  const overtakes = new Map(overtakesOf(context.scene).map(({ step, what }) => [step, what]))
+  // A narrow diagram keeps each arrow within its row, so it cannot show this. No diagram shows it for a message that never arrives.
+  const overtakes = new Map(
+    [...overtakesOf(context.scene), ...neededOvertakes(context.scene)].map(({ step, what }) => [step, what]),
+  )
   return trace.steps.map((step, i) => {
     const overtake = overtakes.get(i + 1)
     const cacheKey = `${why}|${overtake}|${cacheKeyOf(context.scene, step)}`

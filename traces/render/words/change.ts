@@ -1,6 +1,6 @@
 /** Formats one state change: `decision ∅→commit`, `yes + participant2`, `log + entry`. */
 import type { Json } from '../../../kernel/index.js'
-import { elementChanges, type ShownChange } from '../../shown-changes.js'
+import { elementChanges, isNamedByValue, type ShownChange } from '../../shown-changes.js'
 import { graphemes, truncateToWidth, widthOf } from '../text.js'
 import { isComposite, isDefault } from './shape.js'
 import { contrastedValueWords, keyWords, valueWords } from './value.js'
@@ -51,12 +51,8 @@ export function memberWords(changes: readonly Change[], isLoss: boolean, limit: 
 }
 
 /** Whether a member entered or left a set or a list. */
-export function isMember({ path, before, after, edit }: Change): boolean {
-  const name = path.at(-1)
-  if (name === undefined || (before !== undefined && after !== undefined)) return false
-  const member = before ?? after
-  return edit !== undefined || member === name || JSON.stringify(member) === name
-}
+export const isMember = (change: Change): boolean =>
+  change.edit !== undefined || (!change.isMapEntry && isNamedByValue(change))
 
 /** Formats a path from index `from` on: `data.x`, `log[0].term`. */
 export function pathWords(path: readonly string[], from = 0): string {
