@@ -6,32 +6,36 @@ import type { AnyProperty } from '../../properties/index.js'
 import { editOfTrace, findDurableHint } from '../../runner/causes/index.js'
 import type { CheckRun, TargetOutcome } from '../../runner/check/index.js'
 import { counterexampleNotes } from '../../runner/counterexamples/index.js'
+import type { ExhaustOutcome } from '../../runner/exhaust/index.js'
 import { configName } from '../../runner/loading/index.js'
 import { outputNamer, relativeTo, traceName, writeText } from '../../runner/platform/index.js'
 import type { Trace } from '../../traces/index.js'
 import { codeNotes } from '../../traces/render/index.js'
 import { type DrawnProperties, runsToDraw, unexpectedRuns } from '../text/counterexample-text.js'
 import { scriptRuns } from '../text/script-text.js'
-import { NO_MODEL_NOTICE } from './html.js'
+import { NO_MODEL_NOTICE, type Overview } from './html.js'
 import { indexPage } from './index-page.js'
 import type { RunLink } from './index-properties.js'
-import { fullReport, violatedProperty } from './page-data.js'
+import { fullReport, scopeNotes, violatedProperty } from './page-data.js'
 import type { SourceFlags } from './source-flags.js'
 import { type PageLoader, tracePage } from './trace-page.js'
 import { type PageParts, sourcesWithCode, withModel } from './trace-report.js'
 
-type PageSource = Pick<TargetOutcome, 'target' | 'counterexamples' | 'advice' | 'code'> &
-  Parameters<typeof counterexampleNotes>[0]
+type PageSource = TargetOutcome | ExhaustOutcome
 
 interface PageContent {
   readonly isOverview: boolean
   readonly flags: SourceFlags
+  /** The index, which each page links to. */
+  readonly overview?: Overview | undefined
   /**
    * The only trace of a single file whose page gets the model, its source and the hints, which take far longer than the rest. The file may
    * have that page twice, on top and in the index, so the loader is kept. Without this field, every page gets them.
    */
   readonly main?: { readonly trace: Trace | undefined; loader?: PageLoader }
 }
+
+const INDEX_FILE = 'index.html'
 
 const NO_ALTERNATIVES =
   'No alternatives are shown here: `faultline show --html` computes them with the model of the trace.'
@@ -56,6 +60,7 @@ async function pagePartsWithoutAlternatives(
   const edit = !hasModel && hasSource ? await editOfTrace(target, trace) : undefined
   const durable = isOverview ? findDurableHint({ suite, protocol: target.protocol }, trace, property) : undefined
   const notes = [
+    ...scopeNotes(source),
     ...counterexampleNotes(source, trace, advice?.get(property.name) ?? skipped),
     ...codeNotes({ edit, durable }),
   ]
@@ -105,13 +110,12 @@ function once<T>(load: () => Promise<T>): () => Promise<T> {
   return () => (loading ??= load())
 }
 
-/** The page names the model relative to `folder`, and links to `index` if that is given. */
+/** The page names the model relative to `folder`. */
 async function counterexamplePage(
   source: PageSource,
   name: string,
   folder: string,
   content: PageContent,
-  index?: string,
 ): Promise<string | undefined> {
   const { target, counterexamples } = source
   const property = violatedProperty(target, name)
@@ -125,7 +129,7 @@ async function counterexamplePage(
   const sources = once(async () => (content.isOverview ? undefined : (await sourcesWithCode(relocated, model)).sources))
   const loader = main?.loader ?? { parts, sources, hasSource: content.flags.hasSource ?? true }
   if (main !== undefined) main.loader = loader
-  return tracePage(relocated, loader, index)
+  return tracePage(relocated, loader, content.overview)
 }
 
 /**
@@ -156,7 +160,9 @@ export async function singlePage(
   const hasMore =
     run.outcomes.length > 1 || culprit.properties.some((each) => each.name !== name && each.verdict !== 'valid')
   const index = hasMore ? await selfContainedIndex(folder, run, content) : undefined
-  const page = name === undefined ? undefined : await counterexamplePage(culprit, name, folder, content, index)
+  const overview = index === undefined ? undefined : { html: index }
+  const page =
+    name === undefined ? undefined : await counterexamplePage(culprit, name, folder, { ...content, overview })
   return page ?? index ?? selfContainedIndex(folder, run, content)
 }
 
@@ -194,7 +200,7 @@ export async function writePages(
   isOverview: boolean,
   flags: SourceFlags,
 ): Promise<string> {
-  const content = { isOverview, flags }
+  const content = { isOverview, flags, overview: { file: INDEX_FILE } }
   const { outcomes, witnesses } = run
   const free = outputNamer('page')
   const runs = new Map<TargetOutcome, ReadonlyMap<string, RunLink>>()
@@ -208,7 +214,7 @@ export async function writePages(
     )
     runs.set(outcome, new Map(drawn))
   }
-  const index = join(folder, 'index.html')
+  const index = join(folder, INDEX_FILE)
   writeText(index, indexPage(run, runs))
   return index
 }

@@ -18,6 +18,9 @@ const UNCOMPRESSED_LENGTH_MAX = 100_000
 /** Maximum page size in characters. Larger pages are slow to send and to open. */
 const PAGE_MAX = 1_000_000
 
+/** The page with all results of a check: its HTML, which is embedded, or the name of its file in the same folder. */
+export type Overview = { readonly html: string } | { readonly file: string }
+
 /**
  * Returns the page of a counterexample, with the model embedded if it fits in `PAGE_MAX`. The output is deterministic.
  */
@@ -25,7 +28,7 @@ export function reportPage(
   report: Report,
   model?: PageModel,
   exports: readonly PageExport[] = [],
-  overview?: string,
+  overview?: Overview,
 ): string {
   const whole = buildReportPage(report, model, exports)
   if (model === undefined || whole.length <= PAGE_MAX)
@@ -40,13 +43,13 @@ function buildReportPage(
   { sources, ...report }: Report,
   model: PageModel | undefined,
   exports: readonly PageExport[],
-  overview?: string,
+  overview?: Overview,
 ): string {
   const script = asset('page.js')
   return page({
     title: `${propertyTitle(report.property)} · ${report.target}`,
     scripts: [model === undefined ? script : LOADER],
-    embedded: embeddedOverview(overview),
+    ...overviewParts(overview),
     ...(model === undefined ? {} : { allowed: [script, model.script], injectsStyle: true }),
     body: [
       APP,
@@ -70,9 +73,12 @@ function buildReportPage(
   })
 }
 
-/** The header of a trace's page links to the embedded page with this id. */
-const embeddedOverview = (html: string | undefined): ReadonlyMap<string, string> =>
-  new Map(html === undefined ? [] : [['overview', html]])
+/** The header of a trace's page links to what the element with the id `overview` holds or names. */
+function overviewParts(overview: Overview | undefined): Pick<Page, 'embedded' | 'head'> {
+  if (overview === undefined) return {}
+  if ('html' in overview) return { embedded: new Map([['overview', overview.html]]) }
+  return { head: [`<link id="overview" rel="index" href="${escaped(encodeURIComponent(overview.file))}">`] }
+}
 
 const maskedJson = (data: unknown): string => JSON.stringify(maskData(data))
 
@@ -112,11 +118,11 @@ export function recordedPage(
   title: string,
   shown: HistoryPage | SpacePage | MachinePage,
   sources?: ReportSources,
-  overview?: string,
+  overview?: Overview,
 ): string {
   return page({
     title,
-    embedded: embeddedOverview(overview),
+    ...overviewParts(overview),
     scripts: [asset('recorded.js')],
     style: asset('recorded.css'),
     body: [

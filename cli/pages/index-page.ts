@@ -38,6 +38,7 @@ import { levelsReason, passedLevelsText } from '../text/expectations.js'
 import { assumesText, provedScopeTexts, uncheckedLead, uncheckedSettings } from '../text/scope-text.js'
 import { asset, isolatedHtml, page } from './html.js'
 import { linkTo, propertiesHtml, propertyGroupHtml, type RunLinks, row, verdictLine } from './index-properties.js'
+import { scopeNotes } from './page-data.js'
 
 /** `embedded` holds the pages of the runs by element id, if they are not separate files. */
 export function indexPage(run: CheckRun, runs: RunLinks, embedded?: ReadonlyMap<string, string>): string {
@@ -156,7 +157,7 @@ function problemsHtml({ outcomes, context, summary }: CheckRun, runs: RunLinks):
     return [
       problemRow(
         `${isolatedHtml(target.name)} <small>${isolatedHtml(configName(target))}</small>${fileHtml(checkFileLabel(outcome, context))}`,
-        lines.join('') + more + (error === undefined ? '' : errorLine('error', error.message)),
+        lines.join('') + more + (error === undefined ? '' : errorLine('error', error.message)) + scopeHtml(outcome),
       ),
     ]
   })
@@ -165,6 +166,15 @@ function problemsHtml({ outcomes, context, summary }: CheckRun, runs: RunLinks):
     ? ''
     : `<section class="surprises"><h2>Needs attention</h2>\n<ul class="rows">\n${rows.join('\n')}\n</ul></section>`
 }
+
+/** A world in which the model throws has no page of its own, so the index says what it needs. */
+const scopeHtml = (outcome: TargetOutcome): string =>
+  scopeNotes(outcome)
+    .map(
+      ({ text, command }) =>
+        `<p class="soft">${isolatedHtml(text)}${command ? ` To check it there: <code>${isolatedHtml(command)}</code>` : ''}</p>`,
+    )
+    .join('')
 
 /** The other properties of a planted bug are listed nowhere else, and their absence would read as a pass. */
 function cutPassesText(outcome: TargetOutcome): string | undefined {

@@ -4,11 +4,14 @@ import { evidenceOf } from '../../explore/index.js'
 import { isHistoryProperty } from '../../kernel/base/property-kinds/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { assertionsPlaceholder } from '../../properties/internal.js'
+import type { TargetOutcome } from '../../runner/check/index.js'
+import { failedWorldText, worldCommand, worldLimitLines } from '../../runner/check/wording/index.js'
+import type { ExhaustOutcome } from '../../runner/exhaust/index.js'
 import type { Target } from '../../runner/loading/index.js'
 import { partsToProse, sentencesOf } from '../../traces/explanation/index.js'
 import { maskTrace, type Trace } from '../../traces/index.js'
 import { describeMachineLasso, type MachineTraceFile, originPhrases } from '../../traces/machine/index.js'
-import { count } from '../../traces/render/index.js'
+import { count, type Note } from '../../traces/render/index.js'
 import { type MachinePage, type Report, reportOf, SPACE_PAGE_VERSION } from '../../traces/report/index.js'
 
 /** Finds the property that a counterexample of `target` violates. */
@@ -16,6 +19,15 @@ export const violatedProperty = (target: Target, name: string): AnyProperty | un
   [...target.properties, ...(target.notSampled ?? []), ...(target.scripts ?? []), assertionsPlaceholder].find(
     (each) => each.name === name,
   )
+
+/** What the terminal says about a failure in a generated world, or with raised bounds. Empty for any other outcome. */
+export function scopeNotes(outcome: TargetOutcome | ExhaustOutcome): Note[] {
+  if (!('world' in outcome) || outcome.world === undefined) return []
+  return [
+    { label: 'SCOPE', text: failedWorldText(outcome), command: worldCommand(outcome) },
+    ...worldLimitLines(outcome).map((text) => ({ label: 'SCOPE', text })),
+  ]
+}
 
 /** Matches the line of a simulated program that a step quotes after its location. */
 const QUOTED_LINE = /(?<=\bat .+?:\d+): .*/

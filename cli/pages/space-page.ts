@@ -29,7 +29,8 @@ export async function writeSpacePages(
   const stem = basename(html).replace(/\.html?$/i, '')
   // Counterexample pages share the main page's name as a prefix.
   const nameOf = (property: string) => `${stem}.${fileNamePart(property)}`
-  const pages = await writeCounterexamples(outcome, dirname(html), { isOverview: false, flags }, nameOf)
+  const content = { isOverview: false, flags, overview: { file: basename(html) } }
+  const pages = await writeCounterexamples(outcome, dirname(html), content, nameOf)
   const unexercised = unexercisedWarnings(outcome).map((message) => ['warning', message] as const)
   const page: SpacePage = {
     kind: 'space',

@@ -4,7 +4,7 @@ import { aboutTexts, type ItfTrace, itfSteps } from '../../traces/itf/index.js'
 import { type MachineTraceFile, machineTraceOf } from '../../traces/machine/index.js'
 import { type MachinePage, type ReportSources, SPACE_PAGE_VERSION } from '../../traces/report/index.js'
 import { pageExports } from './exports.js'
-import { NO_MODEL_NOTICE, recordedPage, reportPage } from './html.js'
+import { NO_MODEL_NOTICE, type Overview, recordedPage, reportPage } from './html.js'
 import { machinePageOf, shownTrace } from './page-data.js'
 import type { PageParts } from './trace-report.js'
 
@@ -16,8 +16,7 @@ export interface PageLoader {
   sources(): Promise<ReportSources | undefined>
 }
 
-/** `overview` is the HTML of a check's index, which the page embeds and links to. */
-export async function tracePage(trace: Trace, load: PageLoader, overview?: string): Promise<string> {
+export async function tracePage(trace: Trace, load: PageLoader, overview?: Overview): Promise<string> {
   const { hasSource } = load
   if (trace.machine) {
     const sources = hasSource ? await load.sources() : undefined
@@ -30,7 +29,7 @@ export async function tracePage(trace: Trace, load: PageLoader, overview?: strin
   return reportPage({ ...report, missing }, model, pageExports(shownTrace(trace, hasSource), report.notes), overview)
 }
 
-function machineTracePage(trace: MachineTraceFile, sources: ReportSources | undefined, overview?: string): string {
+function machineTracePage(trace: MachineTraceFile, sources: ReportSources | undefined, overview?: Overview): string {
   const { machine, property } = trace
   const page = machinePageOf(trace)
   return recordedPage(`${property.title ?? property.name} · ${machine}`, page, sources, overview)

@@ -1,18 +1,20 @@
 /** Builds the data for a trace's page. */
 
 import { HistoryError } from '../../checkers/history/index.js'
+import { explorationClockOf } from '../../explore/analyses/stepper/index.js'
 import { alternativesOf, Judge, sampleViolationOdds } from '../../explore/index.js'
 import { isHistoryProperty, isScript } from '../../kernel/base/property-kinds/index.js'
-import { ModelError } from '../../kernel/index.js'
+import { ModelError, System } from '../../kernel/index.js'
 import { codeOfTrace, pageNamer } from '../../runner/causes/index.js'
 import { modelOf, notesOnTrace, replayOnModel, type TracedModel } from '../../runner/counterexamples/index.js'
 import { UsageError } from '../../runner/platform/index.js'
-import { systemOf, type Trace, type TraceCode } from '../../traces/index.js'
+import { systemOptionsOf, type Trace, type TraceCode } from '../../traces/index.js'
 import { codeNotes, type Note } from '../../traces/render/index.js'
 import { createEventDescriber, type Report, type ReportSources, reportOf } from '../../traces/report/index.js'
 import { NO_MODEL_NOTICE } from './html.js'
 import { embedModel, type PageModel } from './model.js'
 import { fullReport, shownTrace } from './page-data.js'
+import { savedWorldNotes } from './saved-world.js'
 import { CAN_LOCATE_SOURCE, protocolOfVariant, sourcesOfTrace } from './source/sources.js'
 import type { SourceFlags } from './source-flags.js'
 
@@ -33,7 +35,7 @@ function alternativesIn(
   file: string,
 ) {
   if (hasNoAlternatives(trace)) return undefined
-  const system = systemOf(trace, protocol)
+  const system = new System(protocol, { ...systemOptionsOf(trace, protocol), ...explorationClockOf(trace, protocol) })
   const run = replayOnModel(system, trace, file)
   const judge = new Judge(system)
   const choice = createEventDescriber(trace)
@@ -98,7 +100,8 @@ async function buildReport(trace: Trace, file: string, modelFile: string | undef
     ...(report === undefined && isHistoryProperty(trace.property) ? [NO_EVIDENCE] : []),
     ...(alternatives === undefined && !hasNoAlternatives(trace) ? [NO_ALTERNATIVES] : []),
   ]
-  const notes = model === undefined ? [] : notesOnTrace(model, trace)
+  const scope = (await tryWithModel(() => model && savedWorldNotes(model, trace))) ?? []
+  const notes = model === undefined ? [] : [...scope, ...notesOnTrace(model, trace)]
   const full = {
     ...(report ?? reportOf(shownTrace(trace, hasSource))),
     ...(notes.length === 0 ? {} : { notes }),

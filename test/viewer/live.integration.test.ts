@@ -2,46 +2,14 @@
  * The page that `faultline explore` serves, in a real browser, with the model on the server.
  * @module-tag long
  */
-import type { ChildProcess } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { faultline, folder, quickly } from '../cli/run.js'
-import { type Opened, opened } from './browser.js'
+import { folder, quickly } from '../cli/run.js'
+import { opened } from './browser.js'
+import { exploring } from './exploring.js'
 import { violations } from './violations.js'
-
-/** Starts the server, runs an action in its page, and presses Ctrl-C. */
-async function exploring(
-  args: string,
-  act: (window: Opened, address: string, end: () => void) => Promise<void>,
-  cwd = folder(),
-) {
-  let acted: Promise<void> | undefined
-  const meanwhile = (child: ChildProcess) => {
-    acted = new Promise((settle, reject) => {
-      let printed = ''
-      child.once('exit', () => reject(new Error(`Expected an address, got ${printed}`)))
-      child.stdout!.on('data', (piece: Buffer) => {
-        printed += piece
-        const address = /http:\S+/.exec(printed)?.[0]
-        if (address === undefined) return
-        child.stdout!.removeAllListeners('data')
-        child.removeAllListeners('exit')
-        const end = () => child.kill('SIGINT')
-        opened(address)
-          .then((window) => act(window, address, end))
-          .finally(end)
-          .then(settle, reject)
-      })
-    })
-    // Awaited below; this only prevents an unhandled rejection in the meantime.
-    acted.catch(() => {})
-  }
-  const ended = await faultline(`explore ${args}`, { cwd, meanwhile })
-  await acted
-  return ended
-}
 
 const tree = (page: Page): Promise<string[]> => page.locator('.tree [role=treeitem]').allTextContents()
 const soon = <T>(ask: () => Promise<T>) => expect.poll(ask, { timeout: 20_000, interval: 50 })

@@ -124,6 +124,7 @@ function install({ nodes, property, kind, variant, path: found, trouble }: ToyOp
   const stepper = {
     offer: async () => ({
       protocol: 'toy',
+      baseVariant: null,
       source: null,
       variants: [{ name: variant, about: 'counts twice', caughtBy: property, config: 'small' }],
       configs: [{ name: 'small', value: {}, budgets: { crash: 1 } }],

@@ -1,6 +1,6 @@
 /** Step navigation: buttons, a slider with a strip of fault markers, and the search field. */
 import { useLayoutEffect, useRef } from 'preact/hooks'
-import { goTo, nextOf, type TraceView } from './view.js'
+import { goTo, nextAround, type TraceView } from './view.js'
 
 export function Controls({ view }: { view: TraceView }) {
   const { report, step } = view
@@ -111,7 +111,7 @@ function Search({ view }: { view: TraceView }) {
           query.value = currentTarget.value
         }}
         onKeyDown={({ key, shiftKey }) => {
-          if (key === 'Enter') goTo(view, nextOf(found.value, step.value, shiftKey ? -1 : 1))
+          if (key === 'Enter') goTo(view, nextAround(found.value, step.value, shiftKey ? -1 : 1))
         }}
       />
       <output>{query.value === '' ? '' : `${count} ${count === 1 ? 'step' : 'steps'}`}</output>

@@ -20,7 +20,10 @@ export function HelpDialog({ isOpen, keys, signs }: HelpProps) {
   }
   return (
     <dialog ref={dialog} class="help" aria-labelledby="help-title" onClose={close}>
-      <h2 id="help-title">Keys and symbols</h2>
+      {/* Otherwise the button gets the focus, and the dialog scrolls to its end. */}
+      <h2 id="help-title" tabIndex={-1} autofocus>
+        Keys and symbols
+      </h2>
       <div class="columns">
         <dl>
           {keys.map(({ keys: names, description }) => (

@@ -7,7 +7,7 @@ import { takeNumber } from './explore/choices.js'
 import { focusOn } from './panels/branches.js'
 import { toggleSideBySide } from './side-by-side.js'
 import { switchTheme } from './theme.js'
-import { goTo, nextOf, type TraceView, WHAT_IF } from './view.js'
+import { goTo, nextAround, nextOf, type TraceView, WHAT_IF } from './view.js'
 
 export interface TraceShortcut {
   readonly keys: readonly string[]
@@ -31,12 +31,12 @@ export const KEYS: readonly TraceShortcut[] = [
   },
   { keys: [']'], description: 'next fault or timeout', act: moveAmong((view) => view.faults, 1) },
   { keys: ['['], description: 'previous fault or timeout', act: moveAmong((view) => view.faults, -1) },
-  { keys: ['w'], description: 'next step that the explanation cites', act: nextCited },
+  { keys: ['w'], description: 'next step that the explanation cites', act: cycleThrough((view) => view.cited, 1) },
   { keys: ['d'], description: 'pin or unpin this step as the base of state diffs', act: pinBase },
   { keys: ['f'], description: 'follow the message of this step: to where it was sent, and back', act: follow },
   { keys: ['/'], description: 'search', act: (view) => open(view.isSearching) },
-  { keys: ['n'], description: 'next search match', act: moveAmong((view) => view.found.value, 1) },
-  { keys: ['N'], description: 'previous search match', act: moveAmong((view) => view.found.value, -1) },
+  { keys: ['n'], description: 'next search match', act: cycleThrough((view) => view.found.value, 1) },
+  { keys: ['N'], description: 'previous search match', act: cycleThrough((view) => view.found.value, -1) },
   {
     keys: [...'123456789'],
     description: 'take the event with this number',
@@ -116,9 +116,8 @@ function moveAmong(stepsOf: (view: TraceView) => readonly number[], direction: 1
   return (view) => goTo(view, nextOf(stepsOf(view), view.step.value, direction))
 }
 
-function nextCited(view: TraceView): void {
-  const next = nextOf(view.cited, view.step.value, 1)
-  goTo(view, next === view.step.value ? (view.cited[0] ?? next) : next)
+function cycleThrough(stepsOf: (view: TraceView) => readonly number[], direction: 1 | -1): TraceShortcut['act'] {
+  return (view) => goTo(view, nextAround(stepsOf(view), view.step.value, direction))
 }
 
 /** Wraps an action so that it first opens the tab with the events and branches. */

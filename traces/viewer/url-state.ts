@@ -1,8 +1,8 @@
 /** Stores the view in the URL fragment, so that a link restores it: `#step=7&diff=3&branch=A&tree=A-main-5-2.r12`. */
 import { effect, signal } from '@preact/signals'
 import { compareWithVariant, explainByProperty, switchSide } from './explore/actions.js'
-import { isJudged } from './explore/explorer.js'
-import { restoreBranches, showBranchNamed } from './explore/restore.js'
+import { isJudged, showBranch } from './explore/explorer.js'
+import { ONLY_MAIN, restoreBranches } from './explore/restore.js'
 import { MAIN } from './state/branches.js'
 import { encodeBranches } from './state/link.js'
 import { goTo, type TraceView } from './view.js'
@@ -74,12 +74,12 @@ async function restore(view: TraceView, hash: string, attached: Promise<void>): 
   if (isModelNeeded) await attached
   if (isModelNeeded && exploration.model.value === undefined)
     exploration.notice.value = 'The link shows a branch, but this page has no model to rebuild it.'
-  if (isModelNeeded) await restoreBranches(exploration, tree)
-  const exists = showBranchNamed(
-    exploration,
-    branch,
-    branch === exploration.name.value ? (step ?? view.step.value) : step,
-  )
+  const name = (isModelNeeded ? await restoreBranches(exploration, tree) : ONLY_MAIN).get(branch)
+  const exists = exploration.tree.value.branches.some((each) => each.name === name)
+  // The branch that is open may have the name of the missing one.
+  if (!exists) exploration.notice.value ??= 'The link names a branch that it does not contain.'
+  const shown = exists ? name! : exploration.tree.value.branches[0]!.name
+  showBranch(exploration, shown, shown === exploration.name.value ? (step ?? view.step.value) : step)
   if (variant !== null && exists) {
     await compareWithVariant(exploration, variant)
     if (exploration.comparison.value !== undefined && given.get('side') === 'base') switchSide(exploration)

@@ -32,8 +32,6 @@ export interface TraceView {
   readonly choices: Choices
   /** The selected step; 0 is the initial state. */
   readonly step: Signal<number>
-  /** Whether the reader, a link or the playground has asked for a step. Until then, the opening one is selected. */
-  readonly hasNavigated: Signal<boolean>
   /** The base of state diffs: a pinned step, or the previous one. */
   readonly base: Signal<number | 'previous'>
   readonly baseStep: ReadonlySignal<number>
@@ -103,7 +101,6 @@ export function traceViewOf(report: Report): TraceView {
       computed(() => tab.value === WHAT_IF),
     ),
     step,
-    hasNavigated: signal(false),
     base,
     baseStep: computed(() =>
       base.value === 'previous' ? Math.max(0, step.value - 1) : Math.min(base.value, shown.value.steps.length),
@@ -155,8 +152,7 @@ export function violatedStepOf({ report, violated }: ReportedPath): number | und
 export const isLivenessReport = ({ property }: Report): boolean => isLiveness(property)
 
 /** Selects a step, clamped to the run. */
-export function goTo({ step, hasNavigated, report }: TraceView, number: number): void {
-  hasNavigated.value = true
+export function goTo({ step, report }: TraceView, number: number): void {
   step.value = Math.max(0, Math.min(report.steps.length, number))
 }
 
@@ -164,6 +160,12 @@ export function goTo({ step, hasNavigated, report }: TraceView, number: number):
 export function nextOf(steps: readonly number[], from: number, direction: 1 | -1): number {
   const found = direction > 0 ? steps.find((step) => step > from) : steps.findLast((step) => step < from)
   return found ?? from
+}
+
+/** As `nextOf`, but continues at the other end. */
+export function nextAround(steps: readonly number[], from: number, direction: 1 | -1): number {
+  const next = nextOf(steps, from, direction)
+  return next === from ? (steps.at(direction > 0 ? 0 : -1) ?? from) : next
 }
 
 function stepsWith({ steps }: Report, query: string): readonly number[] {

@@ -1,6 +1,6 @@
 /** Prepares the counterexamples of a run for the viewer, and answers its questions about other steps. */
 import { pageExports } from '../../../cli/pages/exports.js'
-import { fullReport, machinePageOf, violatedProperty } from '../../../cli/pages/page-data.js'
+import { fullReport, machinePageOf, scopeNotes, violatedProperty } from '../../../cli/pages/page-data.js'
 import { runsToDraw } from '../../../cli/text/counterexample-text.js'
 import { settingOfTrace, stepperOf } from '../../../explore/analyses/stepper/index.js'
 import { isAssertionsProperty } from '../../../properties/internal.js'
@@ -43,7 +43,7 @@ async function prepare(outcome: Outcome, name: string, namesTarget: boolean): Pr
   const trace: Trace = { ...found, modelFile: relativeTo('/', found.modelFile) }
   const { file, suite: key } = target.reference
   const code = outcome.code?.get(name) ?? (await codeOfTrace({ file, key, suite, protocol: target.protocol }, found))
-  const notes = [...counterexampleNotes(outcome, trace, advice?.get(name)), ...codeNotes(code)]
+  const notes = [...scopeNotes(outcome), ...counterexampleNotes(outcome, trace, advice?.get(name)), ...codeNotes(code)]
   const isMachine = trace.machine !== undefined
   const data = isMachine
     ? machinePageOf(machineTraceOf(trace))

@@ -29,6 +29,7 @@ import { foldingOf } from './folding.js'
 import { FoldingButtons } from './folding-buttons.js'
 import { Heads } from './heads.js'
 import { remarksOn } from './remarks.js'
+import { revealInWindow, scrollRowIntoView, stickyHeight } from './scrolling.js'
 
 const MARGIN_ROWS = 6
 
@@ -77,15 +78,14 @@ export function Diagram({ view }: { view: TraceView }) {
     return () => observer.disconnect()
   }, [])
 
-  const openedReport = useRef(report).current
-  const isAsOpened = !view.hasNavigated.value && report === openedReport && !view.isSideBySide.value
+  const isSideBySide = view.isSideBySide.value
   useLayoutEffect(() => {
     const element = scroller.current
     if (element === null) return
     // The first layout has only a guess of the size.
-    if (isAsOpened && size.width === element.clientWidth) revealInWindow(element, folding.rowOf(step), geometry)
+    if (!isSideBySide && size.width === element.clientWidth) revealInWindow(element, folding.rowOf(step), geometry)
     else scrollRowIntoView(element, folding.rowOf(step), geometry)
-  }, [step, row, size.width, size.height, folding, isAsOpened])
+  }, [step, row, size.width, size.height, folding, isSideBySide])
 
   return (
     <div class="panel diagram">
@@ -184,40 +184,6 @@ function useMargin(scrolled: number, height: number): number {
     return () => clearTimeout(timer)
   })
   return isLeap ? 0 : MARGIN_ROWS
-}
-
-const stickyHeight = (element: HTMLElement): number =>
-  [...element.querySelectorAll('.heads, .foot')].reduce((sum, { clientHeight }) => sum + clientHeight + 1, 0)
-
-/** Scrolls by whole rows, so that the top row is not cut, until a row and its neighbour are visible. */
-function scrollRowIntoView(element: HTMLElement, index: number, geometry: Geometry): void {
-  const { row, foot } = geometry
-  const visibleHeight = element.clientHeight - stickyHeight(element)
-  if (index * row < element.scrollTop) element.scrollTop = Math.max(0, index - 1) * row
-  else if ((index + 1) * row > element.scrollTop + visibleHeight) {
-    // Stubs hang from the middle of the last row, and several may reach below it.
-    const end = geometry.height - Math.min(foot, row / 2)
-    const bottom = Math.min((index + 2) * row, end)
-    element.scrollTop = Math.min(index, Math.ceil((bottom - visibleHeight) / row)) * row
-  }
-}
-
-/**
- * On a phone, the explanation leaves only the top of the diagram in the window. So this moves the row up there, even if that leaves
- * space below the last one, and scrolls the window only if no whole row would show.
- */
-function revealInWindow(element: HTMLElement, index: number, geometry: Geometry): void {
-  const { row } = geometry
-  const rows = element.querySelector<HTMLElement>('.rows')!
-  rows.style.minHeight = ''
-  scrollRowIntoView(element, index, geometry)
-  const room = window.innerHeight - window.scrollY - element.querySelector('.heads')!.getBoundingClientRect().bottom
-  const top = (index + 1 - Math.max(1, Math.floor(room / row))) * row
-  if (top > element.scrollTop) {
-    rows.style.minHeight = `${top + element.clientHeight - stickyHeight(element)}px`
-    element.scrollTop = top
-  }
-  if (window.scrollY < row - room) window.scrollTo(0, Math.ceil(row - room))
 }
 
 interface RowProps {

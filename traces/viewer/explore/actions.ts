@@ -160,6 +160,10 @@ export function closeComparison(exploration: Exploration): void {
     showBranch(exploration, exploration.name.value, exploration.step.value)
 }
 
+const UNSAVED_FAILURE =
+  'This run cannot be saved here: its steps alone violate nothing, as when the failure lies in what repeats or never follows. ' +
+  'Its trace is the file that check or exhaust wrote. A branch of it can be saved.'
+
 /** Saves the current path as a trace file: in the server's folder, or as a download. */
 export function saveBranch(exploration: Exploration, keep: (name: string, text: string) => void): Promise<void> {
   return queueAction(exploration, 'saving the trace', async ({ stepper, offer }) => {
@@ -170,6 +174,9 @@ export function saveBranch(exploration: Exploration, keep: (name: string, text: 
       ? { property: report.property.name }
       : {}
     const own = { ...setting, ...variantOf(exploration), ...result }
+    // A trace of these steps would say that the property holds.
+    if (report.verdict !== 'holds' && (await stepper.tell(own, path)).report.verdict === 'holds')
+      throw new Error(UNSAVED_FAILURE)
     if ('save' in stepper) {
       const { file } = await stepper.save(own, path)
       exploration.notice.value = `Saved as ${file}.`

@@ -1,53 +1,100 @@
-/** Rebuilds the branches encoded in a link. The model is deterministic, so they match what the sender saw. */
-import { batch } from '@preact/signals'
-import { branchOfStep, lengthOf, MAIN, withEdit, withFork, withRoot } from '../state/branches.js'
+/**
+ * Rebuilds the branches encoded in a link. The model is deterministic, so they match what the sender saw. Everybody's branches
+ * have the same names, so a branch is identified by its origin and actions, and gets another name if its own is taken.
+ */
+import {
+  type Branch,
+  type BranchTree,
+  branchOf,
+  branchOfStep,
+  lengthOf,
+  MAIN,
+  nextName,
+  withEdit,
+  withFork,
+  withRoot,
+} from '../state/branches.js'
 import { type BranchRecipe, parseRecipes } from '../state/link.js'
 import { computeEdit } from './actions.js'
-import { type Exploration, type ExplorerModel, queueAction, reportedPathFrom, showBranch } from './explorer.js'
+import { type Exploration, type ExplorerModel, isSameEvent, queueAction, reportedPathFrom } from './explorer.js'
 
-/** Adds the missing branches, and reports those that cannot be rebuilt. */
-export function restoreBranches(exploration: Exploration, text: string): Promise<void> {
-  return queueAction(exploration, 'restoring the branches of the link', async (model) => {
+/** For each branch of a link that this page has, the name that it has here. */
+export type LocalNames = ReadonlyMap<string, string>
+
+export const ONLY_MAIN: LocalNames = new Map([[MAIN, MAIN]])
+
+/** Adds the missing branches, and reports those that were renamed or cannot be rebuilt. */
+export async function restoreBranches(exploration: Exploration, text: string): Promise<LocalNames> {
+  const names = new Map(ONLY_MAIN)
+  await queueAction(exploration, 'restoring the branches of the link', async (model) => {
     const lost: string[] = []
     for (const recipe of parseRecipes(text)) {
-      const { branches } = exploration.tree.value
-      const exists = branches.some(({ name, edits }) => name === recipe.name && (name !== MAIN || edits.length > 0))
-      if (exists) continue
+      const before = exploration.tree.value
       try {
-        await rebuild(exploration, model, recipe)
+        const local = withLocalParent(recipe, names)
+        names.set(recipe.name, findSame(before, local)?.name ?? (await rebuild(exploration, model, local)))
       } catch {
+        // A part of a branch may have another verdict than the whole.
+        exploration.tree.value = before
+        names.delete(recipe.name)
         lost.push(recipe.name)
       }
     }
-    if (lost.length > 0)
-      exploration.notice.value = `Could not restore from the link: ${lost.join(', ')}. The model may have changed.`
+    const sentences = [
+      ...[...names].flatMap(([name, own]) =>
+        name === own ? [] : `Branch ${name} of the link is ${own} in this page.`,
+      ),
+      ...(lost.length === 0
+        ? []
+        : [`Could not restore from the link: ${lost.join(', ')}. The model may have changed.`]),
+    ]
+    if (sentences.length > 0) exploration.notice.value = sentences.join(' ')
   })
+  return names
 }
 
-async function rebuild(exploration: Exploration, model: ExplorerModel, recipe: BranchRecipe): Promise<void> {
-  let exists = recipe.type !== 'fork'
-  if (recipe.type === 'root') {
-    const result = await model.stepper.tell(recipe.setting, [])
-    exploration.tree.value = withRoot(exploration.tree.value, recipe.setting, reportedPathFrom(result), recipe.name)
+function withLocalParent(recipe: BranchRecipe, names: LocalNames): BranchRecipe {
+  if (recipe.type !== 'fork') return recipe
+  const parent = names.get(recipe.parent)
+  if (parent === undefined) throw new Error('Expected the link to have the parent of its branch')
+  return { ...recipe, parent }
+}
+
+const settingOfRoot = (tree: BranchTree, recipe: BranchRecipe): Branch['setting'] =>
+  recipe.type === 'root' ? recipe.setting : tree.branches[0]!.setting
+
+/** Returns the branch that the recipe would make again, preferably the one with its name. */
+function findSame(tree: BranchTree, recipe: BranchRecipe): Branch | undefined {
+  const hasSameOrigin = ({ parent, at, setting, isFixed }: Branch): boolean =>
+    recipe.type === 'fork'
+      ? parent === recipe.parent && at === recipe.at
+      : parent === undefined && !isFixed && isSameEvent(setting, settingOfRoot(tree, recipe))
+  const actionsOf = ({ edits }: Branch) => edits.map(({ action }) => action)
+  const same = tree.branches.filter((each) => hasSameOrigin(each) && isSameEvent(actionsOf(each), recipe.actions))
+  return same.find(({ name }) => name === recipe.name) ?? same[0]
+}
+
+/** Returns the name of the new branch. Throws if the model does not allow one of its actions. */
+async function rebuild(exploration: Exploration, model: ExplorerModel, recipe: BranchRecipe): Promise<string> {
+  const { tree } = exploration
+  const namesake = tree.value.branches.find(({ name }) => name === recipe.name)
+  if (namesake?.isFixed) throw new Error('Expected a branch to continue')
+  const isUnusedMain = recipe.type === 'main' && namesake?.edits.length === 0
+  const name = namesake === undefined || isUnusedMain ? recipe.name : nextName(tree.value)
+  if (recipe.type !== 'fork' && !isUnusedMain) {
+    const setting = settingOfRoot(tree.value, recipe)
+    const result = await model.stepper.tell(setting, [])
+    tree.value = withRoot(tree.value, setting, reportedPathFrom(result), name)
   }
-  for (const action of recipe.actions) {
-    const tree = exploration.tree.value
-    const find = (wanted: string) => tree.branches.find(({ name }) => name === wanted)
-    const from = exists ? find(recipe.name) : recipe.type === 'fork' ? find(recipe.parent) : undefined
-    if (from === undefined || (exists && from.isFixed)) throw new Error('Expected a branch to continue')
-    const at = exists || recipe.type !== 'fork' ? lengthOf(from) : recipe.at
+  for (const [i, action] of recipe.actions.entries()) {
+    const fork = i === 0 && recipe.type === 'fork' ? recipe : undefined
+    const from = branchOf(tree.value, fork?.parent ?? name)
+    const at = fork?.at ?? lengthOf(from)
     if (at > lengthOf(from)) throw new Error('Expected the branch to reach the fork step')
-    const owner = exists ? from : branchOfStep(tree, from, at)
+    const owner = fork === undefined ? from : branchOfStep(tree.value, from, at)
     const edit = await computeEdit(exploration, model, owner, at, action)
     if (edit === undefined) throw new Error('Expected the action to take a step')
-    exploration.tree.value = exists ? withEdit(tree, from.name, edit) : withFork(tree, owner, at, edit, recipe.name)
-    exists = true
+    tree.value = fork === undefined ? withEdit(tree.value, name, edit) : withFork(tree.value, owner, at, edit, name)
   }
-}
-
-/** Shows the branch that a link names. Returns `false` if it does not exist. */
-export function showBranchNamed(exploration: Exploration, name: string, step: number | undefined): boolean {
-  if (!exploration.tree.value.branches.some((branch) => branch.name === name)) return false
-  batch(() => showBranch(exploration, name, step))
-  return true
+  return name
 }

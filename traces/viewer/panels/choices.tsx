@@ -96,6 +96,10 @@ function Item({ view, choice, number }: { view: TraceView; choice: OfferedEvent;
   const { words, tone, outcome, skipped = 0, isTaken, index } = choice
   const { exploration } = view
   const hasRest = restOf(exploration.tree.value, exploration.branch.value, exploration.offeredAt.value).length > 0
+  const [listedIn, listedAt] = [exploration.reportedPath.value, exploration.offeredAt.value]
+  // A click waits for the model's earlier answers. If they led elsewhere, its position is that of an event which nobody chose.
+  const choose = () =>
+    exploration.reportedPath.value === listedIn && exploration.offeredAt.value === listedAt ? index : undefined
   const isOpen = outcome === undefined || isLivenessReport(view.report)
   const fate = isOpen ? (isTaken ? 'as it happened' : undefined) : describeEventOutcome({ outcome, skipped, isTaken })
   return (
@@ -104,7 +108,7 @@ function Item({ view, choice, number }: { view: TraceView; choice: OfferedEvent;
         type="button"
         class="choice"
         title={escapeControls(`${words}${fate === undefined ? '' : `: ${fate}`}`.slice(0, 500))}
-        onClick={() => takeChoice(exploration, view.choices, () => index)}
+        onClick={() => takeChoice(exploration, view.choices, choose)}
       >
         <span class="key" aria-hidden="true">
           {number <= NUMBERED ? number : ''}
@@ -126,7 +130,7 @@ function Item({ view, choice, number }: { view: TraceView; choice: OfferedEvent;
           class="then"
           title="Take it, then resume the original schedule"
           aria-label={`+ rest: take ${escapeControls(words.slice(0, 100))}, then resume the original schedule`}
-          onClick={() => takeChoice(exploration, view.choices, () => index, { thenResume: true })}
+          onClick={() => takeChoice(exploration, view.choices, choose, { thenResume: true })}
         >
           + rest
         </button>

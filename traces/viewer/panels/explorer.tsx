@@ -70,7 +70,7 @@ function SettingForm({ view, offer }: { view: TraceView; offer: StepperOffer }) 
         <Select
           label="variant"
           value={setting.variant ?? ''}
-          options={[['', 'none: the base protocol'], ...variantOptions]}
+          options={[['', optionText(offer.baseVariant ?? 'none: the base protocol')], ...variantOptions]}
           onChange={chooseVariant}
         />
       )}
@@ -164,7 +164,7 @@ function PathForm({ view, offer }: { view: TraceView; offer: StepperOffer }) {
       {variant !== undefined && (
         <>
           <Select
-            label="compare the base protocol on this schedule with"
+            label={`compare ${optionText(offer.baseVariant ?? 'the base protocol')} on this schedule with`}
             value={variant}
             options={variants.map((name) => [name, optionText(name)])}
             onChange={choose}

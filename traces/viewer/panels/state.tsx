@@ -1,7 +1,7 @@
 /** The state tab: the selected step's effects, the state after it, and the diff from an earlier state. */
 import { useMemo } from 'preact/hooks'
 import { explanationWords } from '../../report/headline.js'
-import type { ReportNode } from '../../report/index.js'
+import type { Report, ReportNode } from '../../report/index.js'
 import { differences } from '../state/diff.js'
 import { nodeFieldNames } from '../state/fields.js'
 import { EMPTY_TREE, type Tree } from '../state/tree.js'
@@ -66,6 +66,7 @@ function Nodes({ view }: { view: TraceView }) {
         <NodeState
           key={node.id}
           node={node}
+          conditions={conditionsOf(report, node, step.value)}
           mentioned={mentioned}
           isGlobal={!modelDisplay(report).hasNetwork}
           before={before.nodes.get(node.id) ?? EMPTY_TREE}
@@ -84,6 +85,12 @@ function Nodes({ view }: { view: TraceView }) {
     </>
   )
 }
+
+/** Whether the node is down, paused or gray after a step. A node with a fault always has a lane. */
+const conditionsOf = ({ nodeFaults }: Report, node: ReportNode, step: number): string[] =>
+  nodeFaults.flatMap(({ lane, kind, from, to = Infinity }) =>
+    lane === node.lane && from <= step && step < to ? kind : [],
+  )
 
 /** The step's full description. The diagram shows only its summary. */
 function StepDescription({ view }: { view: TraceView }) {
@@ -164,11 +171,12 @@ interface FieldsProps {
 
 interface NodeStateProps extends FieldsProps {
   readonly node: ReportNode
+  readonly conditions: readonly string[]
   /** Whether the card holds global variables, among which `role` is an ordinary name. */
   readonly isGlobal: boolean
 }
 
-function NodeState({ node, before, now, mentioned, isGlobal }: NodeStateProps) {
+function NodeState({ node, conditions, before, now, mentioned, isGlobal }: NodeStateProps) {
   return (
     <article class={`node ${before === now ? 'same' : 'differs'}`}>
       <h3>
@@ -177,6 +185,7 @@ function NodeState({ node, before, now, mentioned, isGlobal }: NodeStateProps) {
         ) : (
           <>
             {escapeControls(node.id)} {node.role !== node.id && <small>{escapeControls(node.role)}</small>}
+            {conditions.length > 0 && <span class="bad"> is {conditions.join(' and ')}</span>}
           </>
         )}
       </h3>

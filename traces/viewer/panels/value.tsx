@@ -1,6 +1,6 @@
 /** Displays values and diffs. Long values are truncated and can be expanded. */
 import { useState } from 'preact/hooks'
-import type { Difference } from '../state/diff.js'
+import { type Difference, isOwnName } from '../state/diff.js'
 import type { Tree } from '../state/tree.js'
 import { treePathWords, treeText } from '../state/words.js'
 import { keepSpaces } from '../text.js'
@@ -55,8 +55,7 @@ function pathOf(difference: Difference): string {
   const { path, type } = difference
   const member = type === 'added' ? difference.after : difference.before
   const edit = type === 'changed' ? undefined : difference.edit
-  const isMember =
-    edit !== undefined || (type !== 'changed' && member.kind === 'leaf' && String(member.value) === path.at(-1))
+  const isMember = edit !== undefined || (type !== 'changed' && !difference.isOfMap && isOwnName(member, path.at(-1)))
   const shown = treePathWords(isMember ? path.slice(0, -1) : path)
   // After a key, a sign would read as arithmetic.
   const signs = isMember || shown === '' ? { added: '+ ', removed: '− ' } : { added: '= ', removed: 'was ' }

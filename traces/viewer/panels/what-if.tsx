@@ -2,6 +2,7 @@
  * The "What if" tab: alternative events, branches and the explorer. Without a model, it shows precomputed alternatives.
  */
 
+import { useRef } from 'preact/hooks'
 import { isQuiescenceProperty, isReachability } from '../../../kernel/base/property-kinds/index.js'
 import type { ReportChoice } from '../../report/index.js'
 import { OUTCOME_MARKS } from '../../report/verdict.js'
@@ -15,8 +16,13 @@ import { Explorer } from './explorer.js'
 export function WhatIf({ view }: { view: TraceView }) {
   const { model, comparison, busy } = view.exploration
   const isAlive = model.value !== undefined
+  const ignoreRepeatedClick = useSingleClicks()
   return (
-    <div class={`next ${isAlive ? 'alive' : ''}`} aria-busy={busy.value !== undefined}>
+    <div
+      class={`next ${isAlive ? 'alive' : ''}`}
+      aria-busy={busy.value !== undefined}
+      onClickCapture={ignoreRepeatedClick}
+    >
       {comparison.value === undefined && (
         <>
           <Position view={view} />
@@ -32,6 +38,21 @@ export function WhatIf({ view }: { view: TraceView }) {
       {isAlive && <Explorer view={view} />}
     </div>
   )
+}
+
+/**
+ * A click on an event, or on the button of a form, replaces what is under the pointer. So the second click of a double click must
+ * not reach whatever is there by then.
+ */
+function useSingleClicks(): (event: MouseEvent) => void {
+  const hasActed = useRef(false)
+  return (event) => {
+    if (event.detail <= 1) hasActed.current = (event.target as Element).closest('.choices button, form button') !== null
+    else if (hasActed.current) {
+      event.preventDefault()
+      event.stopPropagation()
+    }
+  }
 }
 
 /** Shows whether the listed events replace the selected step or follow it. */

@@ -1,6 +1,7 @@
 /** The top panel: why the property is violated, and what to change. */
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { citedSteps, partsToText, sentencesOf } from '../../explanation/index.js'
+import type { Note } from '../../notes.js'
 import { notesLabelled, reportReasons } from '../../report/headline.js'
 import { isSatisfied } from '../../report/verdict.js'
 import { isolatedText, Linked, StepLink } from '../text.js'
@@ -18,7 +19,9 @@ function Why({ view }: { view: TraceView }) {
   const [change] = notesLabelled(view.report, 'CHANGE')
   const [settings] = notesLabelled(view.report, 'SETTINGS')
   const command = view.report.notes?.find(({ label }) => label === 'CHANGE')?.command
-  const reasons = reportReasons(view.report)
+  const { notes = [] } = view.report
+  const scope = notes.filter(({ label }) => label === 'SCOPE')
+  const reasons = reportReasons({ ...view.report, notes: notes.filter((note) => !scope.includes(note)) })
   const last = view.violatedAt ?? steps.length
   // The labels of the edges mean something only beside the sentences that `EdgeType` marks with them.
   const cycle = evidence?.cycle?.edges.every(({ text }) => text !== '') ? evidence.cycle : undefined
@@ -52,6 +55,7 @@ function Why({ view }: { view: TraceView }) {
         </div>
       </div>
       <div class="remedy">
+        <Scope notes={scope} />
         {change !== undefined && (
           <div class="change">
             <h2>Fix</h2>
@@ -67,6 +71,27 @@ function Why({ view }: { view: TraceView }) {
         {settings !== undefined && <p class="aside settings">Settings: {isolatedText(partsToText(settings))}</p>}
       </div>
     </section>
+  )
+}
+
+/** What a failure in a generated world needs. It precedes the fix, since the design may not be meant for that world. */
+function Scope({ notes: [needs, ...limits] }: { notes: readonly Note[] }) {
+  if (needs === undefined) return null
+  return (
+    <div class="scope">
+      <h2>Scope</h2>
+      <div class="prose">
+        <p>{isolatedText(needs.text)}</p>
+      </div>
+      <code class="command" title="Checks the model there">
+        {isolatedText(needs.command ?? '')}
+      </code>
+      {limits.map(({ text }) => (
+        <p key={text} class="aside">
+          {isolatedText(text)}
+        </p>
+      ))}
+    </div>
   )
 }
 

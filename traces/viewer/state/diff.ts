@@ -2,16 +2,26 @@
 import { type ElementEdit, editedElements, type ValueReader } from '../../list-edit.js'
 import type { Tree } from './tree.js'
 
-/** `edit` is present if the path ends in the position of an element that left or entered a list. */
+interface Entry {
+  readonly path: readonly string[]
+  /** Present if the path ends in the position of an element that left or entered a list. */
+  readonly edit?: ElementEdit
+  /** Present if it ends in the key of a map whose value equals that key, so that it looks like the member of a set. */
+  readonly isOfMap?: true
+}
+
 export type Difference =
-  | { readonly type: 'added'; readonly path: readonly string[]; readonly after: Tree; readonly edit?: ElementEdit }
-  | { readonly type: 'removed'; readonly path: readonly string[]; readonly before: Tree; readonly edit?: ElementEdit }
+  | (Entry & { readonly type: 'added'; readonly after: Tree })
+  | (Entry & { readonly type: 'removed'; readonly before: Tree })
   | { readonly type: 'changed'; readonly path: readonly string[]; readonly before: Tree; readonly after: Tree }
 
 const TREE_READER: ValueReader<Tree> = {
   open: (tree) => (tree.kind === 'leaf' ? undefined : tree),
   scalarOf: (tree) => (tree.kind === 'leaf' ? tree.value : undefined),
 }
+
+export const isOwnName = (tree: Tree, name: string | undefined): boolean =>
+  tree.kind === 'leaf' && String(tree.value) === name
 
 /** Lists the differences in the order of `before`'s entries, followed by the new ones. */
 export function differences(before: Tree, after: Tree, path: readonly string[] = []): Difference[] {
@@ -28,9 +38,10 @@ export function differences(before: Tree, after: Tree, path: readonly string[] =
   const names = new Set([...before.entries.keys(), ...after.entries.keys()])
   return [...names].flatMap((name): Difference[] => {
     const [left, right] = [before.entries.get(name), after.entries.get(name)]
-    const at = [...path, name]
-    if (left === undefined) return [{ type: 'added', path: at, after: right! }]
-    if (right === undefined) return [{ type: 'removed', path: at, before: left }]
-    return differences(left, right, at)
+    const isOfMap = after.kind === 'map' && isOwnName(left ?? right!, name)
+    const at: Entry = { path: [...path, name], ...(isOfMap && { isOfMap }) }
+    if (left === undefined) return [{ ...at, type: 'added', after: right! }]
+    if (right === undefined) return [{ ...at, type: 'removed', before: left }]
+    return differences(left, right, at.path)
   })
 }

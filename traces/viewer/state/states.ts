@@ -16,7 +16,7 @@ export class StateTrees {
   constructor(private readonly report: Report) {
     const whole: ClusterTrees = {
       nodes: new Map(report.nodes.map(({ id, initial }) => [id, treeOf(initial)])),
-      observers: new Map(),
+      observers: initialValuesOf(report),
     }
     this.#checkpoints.set(0, whole)
     this.#last = { step: 0, whole }
@@ -41,6 +41,17 @@ export class StateTrees {
     const { changes = [], observed = [] } = this.report.steps[index] ?? {}
     return { nodes: applyChanges(nodes, changes), observers: applyChanges(observers, observed) }
   }
+}
+
+/** A trace omits the initial states of observers. But the first change of a single value says what it was. */
+function initialValuesOf({ steps }: Report): Map<string, Tree> {
+  const values = new Map<string, Tree>()
+  const seen = new Set<string>()
+  for (const { node, path, before } of steps.flatMap(({ observed = [] }) => observed)) {
+    if (!seen.has(node) && path.length === 0 && before !== undefined) values.set(node, treeOf(before))
+    seen.add(node)
+  }
+  return values
 }
 
 type Changes = NonNullable<Report['steps'][number]['changes']>
