@@ -15,15 +15,17 @@ import { tickEvent, tickOf, ticksIn } from '../../../kernel/system/time/index.js
 
 /** Returns the choice for an event of a resumed schedule, or `undefined` if it must be skipped. */
 export function resolveResumed(run: Run, event: ScheduledEvent): ChosenEvent | undefined {
-  const { cluster, at } = run.system
-  const ticksLeft = cluster.clock === null ? 0 : cluster.clock.horizon - run.last[at.time]!
+  const { system } = run
+  const { clock } = system.cluster
+  const ticksLeft = clock === null ? 0 : clock.horizon - system.timeAt(run.last)
   return run.resolve(ticksLeft > 0 && ticksIn(event) > ticksLeft ? tickOf(ticksLeft) : event)
 }
 
 /** Returns an enabled event as it is, unless it is a tick within a leap of the timetable. That becomes the rest of the leap. */
-export function withRestOfLeap({ cluster, at }: System, state: State, event: number): number {
+export function withRestOfLeap(system: System, state: State, event: number): number {
   if (kindOf(event) !== EVENT.tick) return event
-  const now = state[at.time]!
+  const { cluster } = system
+  const now = system.timeAt(state)
   for (const [from, ticks] of cluster.leaps ?? [])
     if (from <= now && now < from + ticks) return tickEvent(Math.min(from + ticks, cluster.clock!.horizon) - now)
   return event
