@@ -169,7 +169,7 @@ describe('a stepper', () => {
       .changes!.map(({ node, path, after }) => JSON.stringify({ node, path, after }))
     expect(ends).toContain(JSON.stringify({ node: change.node, path: change.path, after: change.after }))
     expect((await stepper.run(setting, [], { type: 'quiet' }, 1)).result!.isQuiescent).toBe(true)
-    const never = { type: 'field', node: change.node, path: ['nothing'], value: 1 } as const
+    const never = { type: 'field', node: change.node, path: change.path, value: 'nothing' } as const
     expect(await stepper.run(setting, [], never, 1)).toMatchObject({ tried: expect.any(Number) })
     expect((await stepper.run(setting, [], never, 1)).result).toBeUndefined()
   })

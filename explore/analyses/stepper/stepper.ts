@@ -133,9 +133,9 @@ class SuiteStepper implements Stepper {
         `this run cannot be saved: the model does not allow its step ${taken.skipped[0]! + 1}`,
       )
     const judgement = judgementOf(session, taken)
-    // A counterexample ends at its violation.
-    const { step = taken.run.length } = judgement
-    const run = taken.run.prefix(step)
+    // A counterexample ends at its violation, which may be within a leap.
+    const { step, property } = judgement
+    const run = step === undefined ? taken.run : session.judge.leaps.untilDecidingTick(taken.run.prefix(step), property)
     return formatTrace(recordTrace(run, contextOf(session, { run }, judgement, origin)))
   }
 
