@@ -9,13 +9,17 @@ export function OverviewLink() {
   useEffect(() => {
     if (isEmbedded) void embeddedPageUrl(holder).then(setEmbedded)
   }, [])
-  const file = holder?.getAttribute('href') ?? undefined
-  if (!isEmbedded && file === undefined) return null
-  // The text is there before its address, because the header must not grow once the page is laid out.
+  const href = holder?.getAttribute('href') ?? embedded
+  if (!isEmbedded && href === undefined) return null
+  // The link takes its space before it has an address, because the header must not grow once the page is laid out.
   return (
     <>
       {' · '}
-      <a href={file ?? embedded} {...(isEmbedded && { target: '_blank', rel: 'noopener' })}>
+      <a
+        href={href ?? '#'}
+        style={{ visibility: href === undefined ? 'hidden' : 'visible' }}
+        {...(isEmbedded && { target: '_blank', rel: 'noopener' })}
+      >
         All results of this check
       </a>
     </>
