@@ -13,7 +13,7 @@ export {
   type TraceEdit,
 } from './code.js'
 export { commandLine } from './command.js'
-export { entriesOf, entryName } from './entries.js'
+export { entriesOf } from './entries.js'
 export { describeModelError } from './error-steps.js'
 export { parseTrace, TraceFileError } from './file/index.js'
 export { freeTimerFiredBy } from './free-timers.js'

@@ -19,7 +19,7 @@ import type { Judge } from '../../judging/judge.js'
 import type { RandomSource } from '../../walks/schedulers/index.js'
 import { uniform } from '../../walks/schedulers/uniform.js'
 import { seededSource } from '../../walks/seeded-source.js'
-import { resolveResumed, withRestOfLeap, withSingleTick } from './leaps.js'
+import { withRestOfLeap, withSingleTick } from './leaps.js'
 
 interface Alternative {
   readonly event: ScheduledEvent
@@ -152,7 +152,7 @@ export function resumeWith(
   run.take(choice)
   let skipped = 0
   for (const event of schedule) {
-    const next = resolveResumed(run, event)
+    const next = run.resolveResumed(event)
     if (next === undefined) skipped += 1
     else run.take(next)
   }

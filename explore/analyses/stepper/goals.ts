@@ -2,13 +2,12 @@
 import { noSuchName } from '../../../kernel/base/index.js'
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { canonicalText, type Json, localJson, type Run, type ScheduledEvent } from '../../../kernel/index.js'
-import { entriesOf, entryName } from '../../../traces/index.js'
+import { entriesOf } from '../../../traces/index.js'
 import type { StepperGoal } from '../../../traces/report/index.js'
 import { firstIndex } from '../../judging/judge.js'
 import { schedulerDefault } from '../../walks/schedulers/index.js'
 import { seededSource } from '../../walks/seeded-source.js'
 import { continueRandomly } from './alternatives.js'
-import { resolveResumed } from './leaps.js'
 import type { ReplayedPath, Session } from './session.js'
 import { StepperRequestError } from './validation.js'
 
@@ -133,18 +132,8 @@ class PathNames {
 export function statePartAt(json: Json, path: readonly string[]): Json | undefined {
   const [name, ...rest] = path
   if (name === undefined) return json
-  const inner = partOf(json, name)
+  const inner = entriesOf(json)?.entries.get(name)
   return inner === undefined ? undefined : statePartAt(inner, rest)
-}
-
-function partOf(json: Json, name: string): Json | undefined {
-  if (json === null || typeof json !== 'object') return undefined
-  if (Array.isArray(json)) return json[Number(name)]
-  const object = json as { readonly [field: string]: Json }
-  if (Array.isArray(object.$map))
-    return (object.$map as readonly (readonly [Json, Json])[]).find(([key]) => entryName(key) === name)?.[1]
-  if (Array.isArray(object.$set)) return (object.$set as readonly Json[]).find((value) => entryName(value) === name)
-  return Object.hasOwn(object, name) ? object[name] : undefined
 }
 
 /** Removes ever smaller chunks after the first `kept` steps, as long as the run still reaches the goal. */
@@ -170,7 +159,7 @@ function without(run: Run, from: number, size: number): Run {
   const rest = run.schedule().slice(from + size)
   const other = run.prefix(from)
   for (const event of rest) {
-    const choice = resolveResumed(other, event)
+    const choice = other.resolveResumed(event)
     if (choice !== undefined) other.take(choice)
   }
   return other

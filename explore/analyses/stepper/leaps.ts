@@ -1,25 +1,7 @@
-/**
- * Leaps of time in a run that the user has changed. A leap of n ticks stands for n single ticks, so it can be entered halfway,
- * and as many of its ticks pass as the clock has left.
- */
+/** The leaps that a stepper offers. A leap of n ticks stands for n single ticks, so it can be entered halfway. */
 import { EVENT } from '../../../kernel/base/events/index.js'
-import {
-  type ChosenEvent,
-  kindOf,
-  type Run,
-  type ScheduledEvent,
-  type State,
-  type System,
-} from '../../../kernel/index.js'
-import { tickEvent, tickOf, ticksIn } from '../../../kernel/system/time/index.js'
-
-/** Returns the choice for an event of a resumed schedule, or `undefined` if it must be skipped. */
-export function resolveResumed(run: Run, event: ScheduledEvent): ChosenEvent | undefined {
-  const { system } = run
-  const { clock } = system.cluster
-  const ticksLeft = clock === null ? 0 : clock.horizon - system.timeAt(run.last)
-  return run.resolve(ticksLeft > 0 && ticksIn(event) > ticksLeft ? tickOf(ticksLeft) : event)
-}
+import { kindOf, type State, type System } from '../../../kernel/index.js'
+import { tickEvent } from '../../../kernel/system/time/index.js'
 
 /** Returns an enabled event as it is, unless it is a tick within a leap of the timetable. That becomes the rest of the leap. */
 export function withRestOfLeap(system: System, state: State, event: number): number {

@@ -13,7 +13,6 @@ import { type AnyProperty, propertiesFor, type Suite } from '../../../properties
 import { StepRecorder, type TraceStep } from '../../../traces/index.js'
 import type { StepperSetting, StepTextCache } from '../../../traces/report/index.js'
 import { Judge } from '../../judging/judge.js'
-import { resolveResumed } from './leaps.js'
 import { StepperRequestError } from './validation.js'
 
 export interface ReplayedPath {
@@ -87,7 +86,7 @@ export class Session {
     const skipped = (cached?.skipped ?? []).filter((index) => index < shared)
     const run = cached === undefined ? new Run(this.#system) : cached.run.prefix(shared - skipped.length)
     for (let index = shared; index < path.length; index++) {
-      const choice = resolveResumed(run, path[index]!)
+      const choice = run.resolveResumed(path[index]!)
       if (choice === undefined) skipped.push(index)
       else run.take(choice)
     }
