@@ -1,18 +1,25 @@
-/** A link to the overview of a check, if the page embeds one. */
+/** A link to the overview of a check, if the page embeds one or was written beside one. */
 import { useEffect, useState } from 'preact/hooks'
 import { embeddedPageUrl } from './payload.js'
 
 export function OverviewLink() {
-  const [href, setHref] = useState<string>()
+  const [embedded, setEmbedded] = useState<string>()
+  const holder = document.getElementById('overview')
+  const isEmbedded = holder?.hasAttribute('data-page') === true
   useEffect(() => {
-    const holder = document.getElementById('overview')
-    if (holder?.hasAttribute('data-page')) void embeddedPageUrl(holder).then(setHref)
+    if (isEmbedded) void embeddedPageUrl(holder).then(setEmbedded)
   }, [])
-  if (href === undefined) return null
+  const href = holder?.getAttribute('href') ?? embedded
+  if (!isEmbedded && href === undefined) return null
+  // The link takes its space before it has an address, because the header must not grow once the page is laid out.
   return (
     <>
       {' · '}
-      <a href={href} target="_blank" rel="noopener">
+      <a
+        href={href ?? '#'}
+        style={{ visibility: href === undefined ? 'hidden' : 'visible' }}
+        {...(isEmbedded && { target: '_blank', rel: 'noopener' })}
+      >
         All results of this check
       </a>
     </>

@@ -86,7 +86,7 @@ export class Session {
     const skipped = (cached?.skipped ?? []).filter((index) => index < shared)
     const run = cached === undefined ? new Run(this.#system) : cached.run.prefix(shared - skipped.length)
     for (let index = shared; index < path.length; index++) {
-      const choice = run.resolve(path[index]!)
+      const choice = run.resolveResumed(path[index]!)
       if (choice === undefined) skipped.push(index)
       else run.take(choice)
     }
@@ -156,11 +156,13 @@ export function configNameOf({ protocol }: Suite, { config, madeFrom }: StepperS
 /** Converts a setting to system options, in which an unlimited budget is `Infinity` rather than `null`. */
 export function optionsOf(
   config: StepperSetting['config'],
-  { faults = {}, workload, stream }: Pick<StepperSetting, 'faults' | 'workload' | 'stream'>,
+  { faults = {}, workload, stream, clock }: Pick<StepperSetting, 'faults' | 'workload' | 'stream' | 'clock'>,
 ): SystemOptions {
   return {
     config,
     stream,
+    lastTick: clock?.lastTick,
+    leaps: clock?.leaps,
     faults: Object.fromEntries(Object.entries(faults).map(([name, limit]) => [name, limit ?? Infinity])),
     ...(workload === undefined ? {} : { workload }),
   }
