@@ -10,10 +10,11 @@ import { wrapped } from './wrap.js'
 export function secondSearchText(
   first: ExhaustOutcome,
   second: ExhaustOutcome,
-  { testsRepair }: ExhaustContext,
+  { testsRepair, isRequired }: ExhaustContext,
   style: Style,
 ): string {
   const [missed, changed] = [configName(first.target), configName(second.target)]
+  if (isRequired) return `The suite requires a proof of ${escapeInvisible(changed)}.\n`
   const text = testsRepair
     ? `In ${missed}, the base keeps the repaired property too. It is expected to violate it in ${changed}, so that scope decides the result.`
     : `In ${missed}, no step was seen to differ from the base, ${first.changeEffect!.base}. The change takes effect in ${changed}, so that scope decides the result.`

@@ -62,18 +62,19 @@ import { fitToWidth } from './wrap.js'
 
 type Property = ExhaustOutcome['properties'][number]
 
-/** Returns the report of the search, after that of the default scope if the change of a model took no effect there. */
+/** Returns the report of the search, after those of the searches that it followed. */
 export function exhaustText(
   outcome: ExhaustOutcome,
   context: ExhaustContext,
   style: Style,
   flags: OutputFlags,
+  isLast = true,
 ): string {
   const { firstSearch: first } = context
-  const report = searchText(outcome, context, style, flags)
+  const report = searchText(outcome, context, style, flags, isLast)
   if (first === undefined) return report
   return [
-    searchText(first.outcome, first.context, style, flags, false),
+    exhaustText(first.outcome, first.context, style, flags, false),
     secondSearchText(first.outcome, outcome, context, style),
     report,
   ].join('\n')
@@ -85,7 +86,7 @@ function searchText(
   context: ExhaustContext,
   style: Style,
   flags: OutputFlags,
-  isLast = true,
+  isLast: boolean,
 ): string {
   const { target, properties } = outcome
   const head = targetHeading(target, style)

@@ -48,6 +48,7 @@ export interface RequestedSearch
       | 'diagnostics'
       | 'activity'
       | 'deadlines'
+      | 'freeTimerStates'
       | 'isTooWideForAnySearch'
     > {
   /** The properties that hold, non-vacuously, in all checked states. */
@@ -148,6 +149,7 @@ export function requestedSearchOf(report: SearchReport, properties: readonly Any
     ...(failedAssertion && { failedAssertion }),
     ...(report.isTooWideForAnySearch && { isTooWideForAnySearch: true }),
     ...(report.deadlines && { deadlines: report.deadlines }),
+    ...(report.freeTimerStates !== undefined && { freeTimerStates: report.freeTimerStates }),
     holding: verdicts.flatMap(({ name, verdict, length, probedStates }) =>
       verdict === 'valid' && length === undefined && !probedStates ? [name] : [],
     ),

@@ -8,6 +8,7 @@
  * - `bail`: the check stopped at the violation of another property, as requested.
  * - `skipped`: another configuration violates the contract, which ended the check of the suite.
  * - `unlisted`: the property is violated in a configuration without a name, and its options list only names.
+ * - `unproved`: the suite requires a proof of this configuration, and the property has only passed.
  * - `undecided`: a checker or search gave up, or was not run.
  */
 export type UnknownCause =
@@ -18,6 +19,7 @@ export type UnknownCause =
   | 'bail'
   | 'skipped'
   | 'unlisted'
+  | 'unproved'
   | 'undecided'
 
 export interface UnknownVerdict {

@@ -25,12 +25,13 @@ export const propertyFor = (machine: AnyMachine, property: AnyProperty): AnyProp
 export function suiteOf(given: MachineSuite): Suite {
   const known = suites.get(given)
   if (known !== undefined) return known
-  const { machine, properties, file } = given
+  const { machine, properties, proved, file } = given
   const made: Suite = {
     protocol: protocolOf(machine),
     properties: properties.map((property) => adaptProperty(machine, property)),
     variants: [],
     exhaustive: [],
+    ...(proved !== undefined && { proved }),
     file,
   }
   suites.set(given, made)

@@ -1,12 +1,14 @@
 /** A machine suite: a plain machine and its properties. */
 import { announce, listText } from '../../kernel/base/index.js'
 import { isLiveness, isScript, type JudgedOn, PROPERTY_KINDS } from '../../kernel/base/property-kinds/index.js'
+import { Declaration } from '../../kernel/guards/index.js'
 import { ModelError, unknownNameError } from '../../kernel/index.js'
 import type { AnyMachine, Machine, MachineView, Variables } from '../../kernel/machine/index.js'
 import { fileCalling } from './caller.js'
 import { withConfigNames } from './conditions.js'
 import { configsNamedBy } from './expectation.js'
 import type { LivenessProperty, Property, ScriptProperty, StateProperty, StepProperty } from './property-types.js'
+import type { SuiteOptions } from './suite-types.js'
 
 /** An invariant, a script, or a reachability, step or liveness property. A machine has no clients and no quiescent states. */
 export type MachineProperty<View> =
@@ -18,6 +20,8 @@ export type MachineProperty<View> =
 export interface MachineSuite {
   readonly machine: AnyMachine
   readonly properties: readonly MachineProperty<never>[]
+  /** The configurations in which only a proof counts as a pass. */
+  readonly proved?: readonly string[]
   /** Path or URL of the file that defines the suite, if known. */
   readonly file: string | null
 }
@@ -38,12 +42,18 @@ function unsupportedKindError(machine: string, { kind, name }: Pick<Property<nev
   return new ModelError(machine, `expected ${listText(supported, 'or')} of a machine, got ${kind} '${name}'`)
 }
 
-/** Throws `ModelError` for a duplicate property name, an unknown configuration or an unsupported property kind. */
+/**
+ * Binds a machine to its properties. The option `proved` names the configurations that must be proved, as in `suite`.
+ *
+ * @throws ModelError for a duplicate property name, an unknown configuration or an unsupported property kind
+ */
 export function machineSuite<C extends object, V extends Variables>(
   machine: Machine<C, V>,
   properties: readonly Property<MachineView<Machine<C, V>>>[],
+  options: Pick<SuiteOptions<never>, 'proved'> = {},
 ): MachineSuite {
   const { name, definition } = machine
+  new Declaration(machineSuite).checkOptions(`${name}: machineSuite`, options, ['proved'])
   const configs = Object.keys(definition.configs)
   const names = properties.map((property) => property.name)
   const twice = names.find((each, i) => names.indexOf(each) < i)
@@ -57,7 +67,8 @@ export function machineSuite<C extends object, V extends Variables>(
     if (odd !== undefined) throw unknownNameError(name, 'a config', odd, configs, ` in property '${property.name}'`)
     return property as unknown as MachineProperty<never>
   })
-  return announce('suite', machineSuite, { machine, properties: checked, file: fileCalling(machineSuite) })
+  const proved = options.proved !== undefined && { proved: options.proved }
+  return announce('suite', machineSuite, { machine, properties: checked, ...proved, file: fileCalling(machineSuite) })
 }
 
 /** Returns the properties that apply to a named configuration, or all of them for `null`. Scripts are left out. */

@@ -155,7 +155,7 @@ async function otherScopes({ flags, searched }: Search): Promise<OtherScope[]> {
 }
 
 /** Returns `undefined` if the selected properties or the given budgets do not apply to the configuration. */
-const applicablePlan = (word: string, flags: ExhaustFlags): Promise<NamedSearchPlan | undefined> =>
+export const applicablePlan = (word: string, flags: ExhaustFlags): Promise<NamedSearchPlan | undefined> =>
   searchPlan(word, flags).catch((error: unknown) => {
     if (error instanceof UsageError) return undefined
     throw error

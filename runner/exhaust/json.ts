@@ -32,10 +32,12 @@ export interface ExhaustContext {
   readonly failingFaults?: FailingFaults | undefined
   /** A scope in which the change takes effect, if it did not in this one. */
   readonly effectiveScope?: string | undefined
-  /** The search of the default scope, if this one followed it because the change took no effect there. */
+  /** The search that this one followed: that of the default scope if the change took no effect there, or see below. */
   readonly firstSearch?: { readonly outcome: ExhaustOutcome; readonly context: ExhaustContext }
   /** Whether this search follows the first because the base has a repaired anomaly only here. */
   readonly testsRepair?: boolean
+  /** Whether it follows because the suite requires a proof of its configuration. */
+  readonly isRequired?: boolean
   /** The lines of the user's model that never ran. */
   readonly unreached?: LineCoverage | undefined
   /** Whether the search was interrupted or reached a limit, and has left a checkpoint. */

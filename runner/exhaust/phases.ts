@@ -21,6 +21,7 @@ import type { SharedLimits } from '../check/sampling-plan.js'
 import { unsupportedBy } from '../check/unsupported.js'
 import { searchErrorOf } from '../counterexamples/assertions.js'
 import { hasOnlyScripts } from '../loading/targets.js'
+import { withdrawUnprovedPasses } from '../required-proofs/withdraw.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 import { type ExhaustOutcome, exhaustOutcomeOf } from './outcome.js'
@@ -88,6 +89,7 @@ const exhaustPhases = (plan: SearchPlan, onProgress: ProgressListener): SharedPh
   addDirectDoubts,
   traceFailedAssertion,
   listUnexercised,
+  withdrawUnprovedPasses,
 ]
 
 /** Runs `phase` only if the search has ended in one of these ways, with the contract intact. */

@@ -17,6 +17,7 @@ import { hasShippedExpectation } from '../loading/shipped-expectations.js'
 import { expectedViolationReason, namedTarget, type Target } from '../loading/targets.js'
 import { inapplicableOptions } from '../options/modes.js'
 import { UsageError } from '../platform/errors.js'
+import { requiresProof } from '../required-proofs/requirement.js'
 import { type ScriptPlan, scriptPlan } from '../scripts/index.js'
 import { EXHAUST_MODES } from './modes.js'
 import type { ExhaustFlags } from './options.js'
@@ -99,7 +100,8 @@ export async function searchPlan(word: string, given: ExhaustFlags): Promise<Nam
       `expected a sometimes property with --show, got ${shown.kind} '${shown.name}', whose violation is drawn without it`,
     )
   expectApplicableFaults([target], flags.faults)
-  const leftToCheck = propertiesLeftToCheck(target, flags)
+  // A required proof leaves no property out.
+  const leftToCheck = requiresProof(target) ? [] : propertiesLeftToCheck(target, flags)
   const searched = target.properties.filter((property) => !leftToCheck.includes(property))
   const added = await propertiesAddedSinceCheckpoint({ ...target, properties: searched }, flags)
   const properties = searched.filter((property) => !added.includes(property))
@@ -163,7 +165,7 @@ function propertiesLeftToCheck(
  * search continues without them.
  */
 async function propertiesAddedSinceCheckpoint(target: Target, flags: ExhaustFlags): Promise<Target['properties']> {
-  if (!flags.resume || flags.checkpoint === undefined) return []
+  if (!flags.resume || flags.checkpoint === undefined || requiresProof(target)) return []
   const { savedSearchIn } = await import('./checkpoints.js')
   const saved = savedSearchIn(flags.checkpoint)?.properties ?? []
   // A checkpoint with a single property was probably written with `--property`. The others are then not new, and the
@@ -184,7 +186,7 @@ function overridden({ freeTimers, ...declared }: NonNullable<FaultBudgets>, give
 
 function planTargetSearch(target: Target, flags: ExhaustFlags, shown?: string): SearchPlan {
   const { properties, exhaustive, caughtBy } = target
-  const { depth, states = flags.defaultStates, faults, property } = flags
+  const { depth, states = requiresProof(target) ? undefined : flags.defaultStates, faults, property } = flags
   const cost = target.protocol.definition.runtime?.stepCost ?? 1
   return {
     target,

@@ -59,7 +59,7 @@ export interface ExhaustOutput extends Partial<StateSpaceOutput> {
   readonly changeEffect?: ChangeEffect
   /** Without `config`: present if the search has tested only the base, although steps may differ elsewhere. */
   readonly untestedChange?: UntestedChange
-  /** Without `config`: the search of the default scope, if the change took no effect there and this scope was searched next. */
+  /** Without `config`: the search before this one, if the change took no effect there, or the suite requires a proof of this scope. */
   readonly firstSearch?: ExhaustOutput
   /** The definition of the configuration, if the suite declares it for exhaustive search. */
   readonly exhaustive?: { readonly config: string; readonly fields?: object }

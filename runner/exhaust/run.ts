@@ -33,6 +33,7 @@ import type { ExhaustFlags } from './options.js'
 import type { ExhaustOutcome } from './outcome.js'
 import { exhaustTarget } from './phases.js'
 import { type NamedSearchPlan, type SearchPlan, searchPlan } from './plan.js'
+import { findRequiredSearches } from './required-searches.js'
 
 /** The instrumented copy of a model takes tens of megabytes, which a search with less memory than this needs for itself. */
 const LINES_MEMORY_MIN = 256 * 2 ** 20
@@ -64,14 +65,28 @@ export function runExhaust(
 type Search = (plan: NamedSearchPlan) => Promise<ExhaustRun>
 
 /**
- * Returns a function that executes a search and saves its traces. The traces of its calls get distinct names.
- *
+ * Returns a function that executes a search, and after a pass those that the suite requires. It saves their traces, which get
+ * distinct names in all its calls.
+ */
+export function searchRunner(flags: ExhaustFlags, pool: WorkerPool, stop: Stop, observer: SearchObserver): Search {
+  const search = singleSearchRunner(flags, pool, stop, observer)
+  return async (plan) => {
+    let last = await changeSearchRunner(search, flags, pool, stop)(plan)
+    for (const required of await findRequiredSearches(plan, flags, last)) {
+      if (last.summary.status !== 'passed') break
+      const next = await search(required)
+      last = { ...next, context: { ...next.context, firstSearch: last, isRequired: true, isResumable: false } }
+    }
+    return last
+  }
+}
+
+/**
  * A scope that the user did not choose may miss the change of a variant or an edited copy. A pass there is then followed by
  * the search of a scope that the change affects, or becomes `unknown` if there is no small one. Such a scope may also miss
  * the anomaly that the design promises to repair, which is then searched where the base has it.
  */
-export function searchRunner(flags: ExhaustFlags, pool: WorkerPool, stop: Stop, observer: SearchObserver): Search {
-  const search = singleSearchRunner(flags, pool, stop, observer)
+function changeSearchRunner(search: Search, flags: ExhaustFlags, pool: WorkerPool, stop: Stop): Search {
   return async (plan) => {
     const first = await search(plan)
     const elsewhere = { pool, stop, flags, searched: plan }

@@ -100,7 +100,9 @@ function withEffort(plan: SamplingPlan, effort: Effort): SamplingPlan {
 /** Runs in the calling thread, with `protocol` in place of the suite's. */
 export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequest, stop: Stop): Promise<TrialResult> {
   const { config, faults, effort, seed, properties: names, omitsLemmas } = request
-  const inMemory = { suite: { ...withProtocol(suite, protocol), variants: [] }, file: null }
+  // A mutant that only outgrows a required proof has not been caught, and the efforts decide how far it is searched.
+  const { proved: _, ...mutated } = withProtocol(suite, protocol)
+  const inMemory = { suite: { ...mutated, variants: [] }, file: null }
   return withEnvironment({ inProcess: true, inMemory }, () =>
     createModelPool(1).use(async (pool) => {
       pool.observe(stop)

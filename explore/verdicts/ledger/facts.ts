@@ -125,7 +125,7 @@ export interface LaterFact {
   readonly isProved: boolean
 }
 
-/** The work as a whole left out something that a pass depends on, such as every successful operation. */
+/** The work as a whole left out something that a pass depends on, such as every successful operation, or a required proof. */
 export interface UnexercisedFact {
   readonly type: 'unexercised'
   readonly property: string

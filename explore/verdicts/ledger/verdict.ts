@@ -23,8 +23,12 @@ export interface DerivedVerdict
   readonly upTo?: string
 }
 
-/** The work that a pass rests on. A witness, stall or doubt from any other work counts all the same. */
-export type PassBasis = 'sampled' | 'searched'
+/**
+ * The work that a pass rests on. A witness, stall or doubt from any other work counts all the same. `proof` stands for
+ * the search if that was complete, so that no runs are needed beside it, and otherwise for the default.
+ */
+export type PassBasis = 'sampled' | 'searched' | 'proof'
+type Work = Exclude<PassBasis, 'proof'>
 
 const NOT_CHECKED: Gap = { cause: 'undecided', reason: 'not checked' }
 
@@ -32,12 +36,9 @@ const NOT_CHECKED: Gap = { cause: 'undecided', reason: 'not checked' }
  * By default, the pass of a liveness property rests on a search, because no finite run can violate it. The pass of any
  * other property rests on the random runs.
  */
-export function deriveVerdict(
-  property: Kind,
-  facts: StrongestFacts,
-  basis: PassBasis = isLiveness(property) ? 'searched' : 'sampled',
-): DerivedVerdict {
+export function deriveVerdict(property: Kind, facts: StrongestFacts, given?: PassBasis): DerivedVerdict {
   if (facts.script !== undefined) return facts.script.verdict
+  const basis = workOf(property, facts, given)
   const { witness, stop, undecided, unexercised, sampled, searched } = facts
   const view = searched?.view === undefined ? {} : { view: searched.view }
   const unknown = ({ cause, reason }: Gap): DerivedVerdict => ({ ...view, verdict: 'unknown', cause, reason })
@@ -71,8 +72,13 @@ export function deriveVerdict(
   return { ...view, verdict: 'valid', ...(searched?.upTo !== undefined && { upTo: searched.upTo }) }
 }
 
+function workOf(property: Kind, { searched }: StrongestFacts, basis: PassBasis | undefined): Work {
+  if (basis === 'sampled' || basis === 'searched') return basis
+  return isLiveness(property) || (basis === 'proof' && searched?.end === 'complete') ? 'searched' : 'sampled'
+}
+
 /** Says why the work that `basis` names gives no pass, or returns `undefined` if it gives one. */
-function gapOf({ kind }: Kind, facts: StrongestFacts, basis: PassBasis): Gap | undefined {
+function gapOf({ kind }: Kind, facts: StrongestFacts, basis: Work): Gap | undefined {
   const work = facts[basis]
   if (work === undefined) return NOT_CHECKED
   const complete = facts.searched?.end === 'complete' ? facts.searched : undefined
