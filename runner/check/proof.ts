@@ -61,7 +61,7 @@ export function areAllProved<Verdict extends PropertyVerdict>(
   return promised.length > 0 && promised.every(holds) && !toModel(target.protocol).hasConstraint
 }
 
-const restsOnAssumption = ({ protocol }: Target, declarations: readonly ReductionDeclaration[] = []): boolean =>
+export const restsOnAssumption = ({ protocol }: Target, declarations: readonly ReductionDeclaration[] = []): boolean =>
   !isShipped(protocol) && declarations.some(({ status }) => status === 'assumed')
 
 /**

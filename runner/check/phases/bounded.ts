@@ -14,6 +14,7 @@ import { assertionsPlaceholder } from '../../../properties/internal.js'
 import { count } from '../../../traces/render/index.js'
 import { searchErrorOf } from '../../counterexamples/assertions.js'
 import { warn } from '../../platform/environment.js'
+import { requiresProof } from '../../required-proofs/requirement.js'
 import { awaitJob, SHRINK_GRACE } from '../../workers/deadline.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
 import { breaksContract } from '../goal.js'
@@ -46,6 +47,8 @@ export const searchWithinLimit: CheckPhase = {
     const isJudged = (name: string): boolean =>
       evidence.searched?.requested.order === 'breadth-first' && ledger.about(name).searched?.end === 'complete'
     if (open.every((property) => isSearchedOut(ledger, property) || isJudged(property.name))) return
+    // The search for a required proof has had more states than any round gives.
+    if (requiresProof(target) && open.every(({ name }) => (ledger.about(name).searched?.limit ?? 0) >= states)) return
     const extendedStates = extendedStatesOf(state)
     state.announce(`search of up to ${count(extendedStates ?? states, 'state')}`)
     const pastLemmas = target.caughtBy === null && state.plan.goal.stopsAt !== 'violation'

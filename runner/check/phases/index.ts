@@ -8,6 +8,8 @@
  *
  * A phase is skipped after an error, and once `--bail` has its violation, unless it has `isMandatory`.
  */
+import { searchForProof } from '../../required-proofs/search.js'
+import { withdrawUnprovedPasses } from '../../required-proofs/withdraw.js'
 import type { CheckPhase } from '../check-state.js'
 import { traceFailedAssertion } from './assertion.js'
 import { besideBoundedSearch } from './bounded.js'
@@ -64,6 +66,7 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
       addStoredViolations,
       lookPastLemma,
       besideBoundedSearch(shrink),
+      searchForProof,
       reportViolations,
       shortenExtraRound,
       followScripts,
@@ -92,6 +95,7 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
       traceFailedAssertion,
       reportThrowingCatch,
       storeWitnesses,
+      withdrawUnprovedPasses,
     ],
   }
 }
