@@ -4,6 +4,7 @@ import { Gutter } from './gutter.js'
 import { LaneDrawing } from './lane-drawing.js'
 import { placeLanes } from './lane-layout.js'
 import type { Pen } from './pen.js'
+import type { StepRow } from './rows.js'
 import { CONTINUATION_INDENT, EFFECT_INDENT, type StepDescriber } from './step-describer.js'
 import { wrapPhrases } from './wrap.js'
 
@@ -14,7 +15,7 @@ export function diagramLines(describer: StepDescriber, steps: readonly TraceStep
   const gutter = new Gutter(scene, width, pen)
   const lanes = new LaneDrawing(scene.trace, placeLanes(scene.trace, width - gutter.width, pen), pen)
   const textWidth = width - gutter.width - lanes.width
-  const rows = describer.rowsOf(steps).flatMap((row) => {
+  const linesOf = (row: StepRow): string[] => {
     const hasSeveralNodes = (row.silentNodes?.length ?? 1) > 1
     const lines = describer.describe(row, textWidth).flatMap(({ phrases, response }, index) => {
       const margin = ' '.repeat(index === 0 ? 0 : EFFECT_INDENT)
@@ -25,6 +26,11 @@ export function diagramLines(describer: StepDescriber, steps: readonly TraceStep
       })
     })
     return gutter.number(row, lines)
+  }
+  const rows = describer.withRoundsFolded(describer.rowsOf(steps)).flatMap((row) => {
+    if (!('hidden' in row)) return linesOf(row)
+    for (const { step } of row.hidden) lanes.skip(step)
+    return wrapPhrases([row.text], textWidth, pen).map(({ printed }) => gutter.blank + lanes.idle() + printed)
   })
   return lanes.width === 0 ? rows : [gutter.blank + lanes.heading(), ...rows]
 }

@@ -64,6 +64,13 @@ export class LaneDrawing {
     return line.print(this.pen)
   }
 
+  /** Takes note of a step that is not drawn. It must not be a fault. */
+  skip({ client: events }: TraceStep): void {
+    for (const { client, type } of events)
+      if (type === 'invoke') this.waiting.add(clientKey(client))
+      else this.waiting.delete(clientKey(client))
+  }
+
   idle(): string {
     return this.background().print(this.pen)
   }

@@ -4,6 +4,8 @@ import { noteTitle } from '../notes.js'
 import type { ClientEvent, TraceStep } from '../trace.js'
 import { foldCalls } from './calls.js'
 import { neededOvertakes, type Overtake } from './ingredients.js'
+import { foldRounds, type RepeatedRounds } from './repeated-rounds.js'
+import { shapedRows } from './row-shapes.js'
 import { rowsOf, type StepRow } from './rows.js'
 import { actorOf, isMarked, type Scene } from './scene.js'
 import { foldSilentSteps } from './silent-steps.js'
@@ -60,6 +62,13 @@ export class StepDescriber {
     const all = rowsOf(steps, this.scene.trace.lasso)
     const shown = this.isSummary ? foldCalls(this.scene, foldSilentSteps(this.scene, all)) : all
     if (shown.length < all.length) this.limit.noteCut()
+    return shown
+  }
+
+  /** Only a summary folds repeated rounds. */
+  withRoundsFolded(rows: readonly StepRow[]): readonly (StepRow | RepeatedRounds<StepRow>)[] {
+    const shown = this.isSummary ? foldRounds(shapedRows(this.scene, rows)) : rows
+    if (shown.length < rows.length) this.limit.noteCut()
     return shown
   }
 
