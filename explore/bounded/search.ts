@@ -76,8 +76,10 @@ export interface BoundedSearch {
 interface BoundedOptions {
   /** State limit of the breadth-first search of the requested configuration. The symbolic budget is proportional to it. */
   readonly states: number
-  /** A higher limit for that search, which applies while few of its steps run a program. Default: none. */
+  /** A higher limit for that search, which applies while its states are cheap. Default: none. */
   readonly extendedStates?: number | undefined
+  /** The most calls of the user's code in that search. Default: no limit. */
+  readonly callsMax?: number | undefined
   /** State limit of all restrictions together; 0 skips them. Default: `states`. */
   readonly restrictionStates?: number
   /** Default: false. */
@@ -109,6 +111,7 @@ export function searchBounded(
   {
     states,
     extendedStates,
+    callsMax,
     restrictionStates = states,
     skipsSymbolic = false,
     pastLemmas = false,
@@ -119,7 +122,8 @@ export function searchBounded(
   const declared = suite.exhaustive.find(({ name }) => name === given.config)
   const judged = properties.filter(({ name }) => !declared?.without?.includes(name))
   if (states < STATES_MIN || judged.length === 0) return undefined
-  const options = { states, extendedStates, restrictionStates, skipsSymbolic, pastLemmas, modelFile, shouldStop }
+  const limits = { states, extendedStates, callsMax, restrictionStates }
+  const options = { ...limits, skipsSymbolic, pastLemmas, modelFile, shouldStop }
   const searcher = new Searcher(protocol, given, options)
   const expectationOf = (property: AnyProperty) => expectationIn(suite, property, given.config, given.faults)
   // An expected violation must not keep the other properties from being proved.
@@ -214,6 +218,7 @@ class Searcher {
       system: this.given,
       states,
       extendedStates,
+      callsMax: this.options.callsMax,
       wideWorkMax: states,
       hasBudget: true,
       findsDeadlines: true,

@@ -31,6 +31,7 @@ export interface AutomaticOptions
   readonly states: number
   /** See `SearchLimits`. */
   readonly extendedStates?: number | undefined
+  readonly callsMax?: number | undefined
   /** Without a budget, symbolic search goes on while it compresses, and is otherwise followed by a breadth-first one. */
   readonly hasBudget: boolean
   /** With a budget: end with the breadth-first search. */
@@ -69,8 +70,9 @@ export class AutomaticSearch {
     const needsTransitions = (each: AnyProperty) =>
       isLiveness(each) || (isStepProperty(each) && each.step.form === 'general')
     const isLimited = options.hasBudget || !properties.some(needsTransitions)
-    const { states, extendedStates } = options
-    this.#explicit = this.#breadthFirst(isLimited ? { states, ...(extendedStates && { extendedStates }) } : {})
+    const { states, extendedStates, callsMax } = options
+    const limits = { states, ...(extendedStates && { extendedStates }), ...(callsMax && { callsMax }) }
+    this.#explicit = this.#breadthFirst(isLimited ? limits : {})
     this.#main = this.#explicit
   }
 

@@ -115,6 +115,7 @@ export type Job =
       readonly target: WireTarget
       readonly states: number
       readonly extendedStates?: number
+      readonly callsMax?: number
       readonly restrictionStates: number
       readonly skipsSymbolic: boolean
       readonly pastLemmas?: boolean

@@ -3,7 +3,7 @@
  * has a shortest counterexample.
  */
 
-import { type Disk, NO_NUMBER, type SearchWorkers } from '../../engine/engine.js'
+import type { Disk, SearchWorkers } from '../../engine/engine.js'
 import type { EngineImage } from '../../engine/image.js'
 import { ModelMismatch } from '../../engine/query-log.js'
 import type { RowModel } from '../../engine/rows.js'
@@ -11,17 +11,11 @@ import { FoundStates, type States } from '../../state-space/states.js'
 import type { Expansions } from './audit.js'
 import type { GrowthLog } from './growth.js'
 import type { ReductionDeclaration } from './reduction/index.js'
+import { type StateLimits, stateLimitOf, type WorkCounts } from './state-limit.js'
 
-export interface SearchLimits {
+export interface SearchLimits extends StateLimits {
   /** Maximum path length, in steps. Default: no limit. */
   readonly depth?: number
-  /** Maximum number of stored states. Default: no limit. */
-  readonly states?: number
-  /**
-   * @internal The limit of a breadth-first search until programs have taken `states` distinct steps in it. Most states of a
-   * simulation only combine steps that the search has already seen.
-   */
-  readonly extendedStates?: number
 }
 
 /** Why a search ended before it had expanded every reachable state. */
@@ -110,8 +104,6 @@ const BATCH_MAX = 32_768
 const HELD_MAX = 180_000_000
 /** State count at which workers start. Smaller searches finish before the workers would be ready. */
 const PARALLEL_STATES_MIN = 30_000
-/** A search whose level has this share of the greatest width is likely to end soon, so its extended limits are multiplied. */
-const NARROWING = { width: 0.9, limits: 1.5 }
 
 export class BreadthFirst implements SearchState {
   readonly set: States
@@ -136,7 +128,7 @@ export class BreadthFirst implements SearchState {
     /** Worker threads for large searches. They do not affect the result. Default: none. */
     readonly searchWorkers?: SearchWorkers | undefined,
     disk?: Disk | undefined,
-    private readonly countProgramSteps: () => number = () => 0,
+    private readonly counts: WorkCounts = {},
   ) {
     this.set = new FoundStates(model)
     model.engine.disk = disk
@@ -218,13 +210,7 @@ export class BreadthFirst implements SearchState {
   }
 
   #stateLimit(): number {
-    const { states = NO_NUMBER, extendedStates } = this.limits
-    if (extendedStates === undefined) return states
-    const isNarrowing = this.levels.at(-1)! < NARROWING.width * Math.max(...this.levels)
-    const factor = isNarrowing ? NARROWING.limits : 1
-    return this.countProgramSteps() < factor * states
-      ? Math.floor(factor * extendedStates)
-      : Math.max(states, this.set.size)
+    return stateLimitOf(this.limits, { states: this.set.size, levels: this.levels }, this.counts)
   }
 
   #startWorkersIfLarge(): void {

@@ -21,7 +21,9 @@ import type { ModelStatistics } from './search-report.js'
 export interface ModelInstance {
   /** The encoding of states for the engine. */
   readonly rows: RowModel
-  /** The distinct steps that simulated programs have taken in this search. */
+  /** The calls of the user's code that no cache has answered. */
+  countCalls(): number
+  /** The distinct steps that simulated programs have taken in this search. A machine has no such count. */
   countProgramSteps?(): number
   /** Evaluates the safety and reachability properties in each state. */
   readonly monitor: {

@@ -161,6 +161,10 @@ export class MachineInstance implements ModelInstance {
     return violating === undefined || violating instanceof ModelError
   }
 
+  countCalls(): number {
+    return this.rows.system.calls
+  }
+
   liftWideWorkLimit(): void {
     this.rows.system.results.wideWorkLeft = Infinity
   }

@@ -136,6 +136,10 @@ export class ProtocolInstance implements ModelInstance {
     this.#skipsProgress = options.skipsProgress ?? mayHappen !== undefined
   }
 
+  countCalls(): number {
+    return this.rows.system.reactions.size
+  }
+
   /** Each search has a new system, so the count ignores what a worker has cached of the programs. O(reactions). */
   countProgramSteps(): number {
     const { cluster, locals, reactions } = this.rows.system

@@ -50,8 +50,9 @@ function obstacleInSearch(state: SharedState, { name, upTo }: LedgerVerdict): st
   if (searched?.end === 'depth') return 'the search ended at its depth; leave out --depth'
   if (searched?.end === 'states') {
     // Liveness gets no large search in a configuration that was too large for the search for safety.
-    const limit = Math.max(...evidence.checked.map((each) => ledger.about(each.name).searched?.limit ?? 0))
-    return `the search did not end within ${count(limit, 'state')}; raise --states, or ${SMALLER}`
+    const safety = evidence.searched?.requested
+    const states = safety?.isComplete === false ? safety.states : searched.limit
+    return `the search reached its limit after ${count(states, 'state')}; give it more with --states, or ${SMALLER}`
   }
   if (evidence.isCutShort) return `the search did not finish; ${SMALLER}`
   return searched?.gap?.reason ?? 'there was no search; leave out --states and --path'
