@@ -14,31 +14,19 @@ import { assertionsPlaceholder } from '../../../properties/internal.js'
 import { count } from '../../../traces/render/index.js'
 import { searchErrorOf } from '../../counterexamples/assertions.js'
 import { warn } from '../../platform/environment.js'
-import { requiresProof } from '../../required-proofs/requirement.js'
+import { requiresProof } from '../../proofs/requirement.js'
+import { extendedStatesOf } from '../../proofs/extended-search.js'
 import { awaitJob, SHRINK_GRACE } from '../../workers/deadline.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
-import { breaksContract } from '../goal.js'
 import { isSearchedOut } from '../proof.js'
 import { searchesAssertions } from './runs.js'
 import { unshrunkFindings } from './shrink.js'
-
-/**
- * The higher state limit for the search of a simulation, if it gets one. The usual limit was divided by the cost of
- * running a program, but states that run no program are as cheap as those of a pure model. A target that has failed
- * gets no higher limit, since it needs no proof.
- */
-function extendedStatesOf(state: CheckState): number | undefined {
-  const { runtime } = state.target.protocol.definition
-  const { extendsSearch, searchStates } = state.round
-  if (!extendsSearch || !runtime?.extendsSearch || breaksContract(state.verdicts())) return undefined
-  return searchStates * runtime.stepCost
-}
 
 export const searchWithinLimit: CheckPhase = {
   async run(state) {
     const { target, ledger, wire, evidence } = state
     const { pool, stop } = state.inputs
-    const { searchStates: states, restrictionStates, skipsSymbolic = false } = state.round
+    const { searchStates: states, restrictionStates, skipsSymbolic = false, callsMax } = state.round
     const open = target.properties.filter(({ name }) => !ledger.hasWitness(name))
     if (searchesAssertions(state)) open.push(assertionsPlaceholder)
     const properties = open.map(({ name }) => name).filter((name) => (target.caughtBy ?? name) === name)
@@ -52,7 +40,8 @@ export const searchWithinLimit: CheckPhase = {
     const extendedStates = extendedStatesOf(state)
     state.announce(`search of up to ${count(extendedStates ?? states, 'state')}`)
     const pastLemmas = target.caughtBy === null && state.plan.goal.stopsAt !== 'violation'
-    const options = { states, ...(extendedStates && { extendedStates }), restrictionStates, skipsSymbolic, pastLemmas }
+    const limits = { states, ...(extendedStates && { extendedStates }), ...(callsMax && { callsMax }) }
+    const options = { ...limits, restrictionStates, skipsSymbolic, pastLemmas }
     const job = pool.run({ type: 'bounded', target: { ...wire, properties }, ...options })
     const result = await awaitJob(pool, job, stop, SHRINK_GRACE)
     if ('lost' in result) {

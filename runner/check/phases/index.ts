@@ -8,8 +8,8 @@
  *
  * A phase is skipped after an error, and once `--bail` has its violation, unless it has `isMandatory`.
  */
-import { searchForProof } from '../../required-proofs/search.js'
-import { withdrawUnprovedPasses } from '../../required-proofs/withdraw.js'
+import { searchForProof } from '../../proofs/required-search.js'
+import { withdrawUnprovedPasses } from '../../proofs/withdraw-passes.js'
 import type { CheckPhase } from '../check-state.js'
 import { traceFailedAssertion } from './assertion.js'
 import { besideBoundedSearch } from './bounded.js'

@@ -25,6 +25,7 @@ import { boundedSearchPlan } from '../../exhaust/plan.js'
 import { type SearchResult, searchTarget } from '../../exhaust/search.js'
 import { expected, type Target } from '../../loading/targets.js'
 import { wireTarget } from '../../loading/wire-target.js'
+import { extendedLivenessStatesOf } from '../../proofs/extended-search.js'
 import { awaitJob } from '../../workers/deadline.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
 import { needsVerdict } from '../goal.js'
@@ -60,6 +61,8 @@ export const searchLiveness: CheckPhase = {
  */
 async function stateLimitOf(state: CheckState, open: readonly AnyProperty[]): Promise<number> {
   const { initial, shared = initial } = state.round.livenessStates
+  const extended = extendedLivenessStatesOf(state)
+  if (extended !== undefined) return extended
   if (shared >= initial || open.every((property) => skipReason(state, property) !== undefined)) return initial
   const sized = state.evidence.searched?.requested ?? (await countStates(state))
   return sized?.isComplete && sized.states <= initial ? initial : shared
