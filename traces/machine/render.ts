@@ -9,13 +9,14 @@ import { Gutter } from '../render/gutter.js'
 import { lengthWords, minimalityWords, originWords } from '../render/header.js'
 import { type Pen, penFor } from '../render/pen.js'
 import { joinedLines, type RenderOptions, WIDTH_MIN } from '../render/render.js'
-import { type Scene, sceneOf } from '../render/scene.js'
+import { type Scene, sceneOf, stepsInNotes } from '../render/scene.js'
 import { widthOf } from '../render/text.js'
 import { WidthLimit } from '../render/words/width-limit.js'
 import { phrase, wrapPhrases } from '../render/wrap.js'
 import { actionWords } from './action-words.js'
 import { traceOfMachine } from './convert.js'
 import type { MachineTraceFile, MachineTraceStep } from './machine-trace.js'
+import { foldMachineRounds } from './rounds.js'
 import { stepChanges } from './state-changes.js'
 
 /** Describes a lasso: `after which nothing changes`, or `of which the last 2 repeat forever`. */
@@ -58,7 +59,8 @@ export function renderMachineTrace(
   const items = isSummary
     ? briefOrigin(trace, new WidthLimit(width))
     : originPhrases(file, true).map((text) => phrase(text))
-  const body = machineStepLines(sceneOf(trace), file.steps, width, pen)
+  const scene = { ...sceneOf(trace), noted: stepsInNotes(notes) }
+  const body = machineStepLines(scene, file.steps, width, pen, isSummary)
   const about = { target: file.machine, reasons: sentencesOf(file), notes }
   return joinedLines(
     framedLines({ ...file, ...about, above: [], body, below: [{ label: 'Found', items }], isSummary }, width, pen),
@@ -69,13 +71,20 @@ export function renderMachineTrace(
 const ACTION_SHARE = 0.35
 
 /** `states` is a prefix of the machine's states. */
-export function machineStepLines(scene: Scene, states: readonly MachineTraceStep[], width: number, pen: Pen): string[] {
+export function machineStepLines(
+  scene: Scene,
+  states: readonly MachineTraceStep[],
+  width: number,
+  pen: Pen,
+  isSummary = false,
+): string[] {
   const gutter = new Gutter(scene, width, pen)
   const textWidth = width - gutter.width
   const actions = states.map(({ action }) => pen.clean(actionWords(action ?? 'start')))
   const fits = (action: string): boolean => widthOf(action) <= textWidth * ACTION_SHARE
   const column = actions.filter(fits).reduce((widest, action) => Math.max(widest, widthOf(action)), 0) + 2
-  return states.flatMap(({ state, details = [] }, i) => {
+  const linesOf = (i: number): string[] => {
+    const { state, details = [] } = states[i]!
     const changes = stepChanges(states[i - 1]?.state, state)
     const location = scene.trace.code?.steps[i - 1]?.location
     const asides = [
@@ -92,5 +101,11 @@ export function machineStepLines(scene: Scene, states: readonly MachineTraceStep
       ? effects.with(0, pen.paint(action, 'message') + effects[0]!.slice(widthOf(action)))
       : [...wrapPhrases([phrase(action, 'message')], textWidth, pen).map(({ printed }) => printed), ...effects]
     return gutter.number({ first: i, last: i }, lines)
-  })
+  }
+  if (!isSummary) return states.flatMap((_, i) => linesOf(i))
+  return foldMachineRounds(scene, states).flatMap((row) =>
+    'hidden' in row
+      ? wrapPhrases([row.text], textWidth, pen).map(({ printed }) => gutter.blank + printed)
+      : linesOf(row.first),
+  )
 }

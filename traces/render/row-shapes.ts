@@ -12,6 +12,8 @@ import type { ShapedRow } from './repeated-rounds.js'
 import type { StepRow } from './rows.js'
 import { isForged, type Scene } from './scene.js'
 
+type Change = Omit<StateChange, 'node'>
+
 /** The events that need no fault, and recover from none. */
 const ORDINARY_EVENTS = ['deliver', 'invoke', 'timeout', 'tick', 'proceed']
 const SOURCE_LOCATION = /\S+\.[cm]?[jt]sx?:\d+/g
@@ -47,8 +49,8 @@ export class Shapes {
     return `[${[...new Set(members)].sort()}]`
   }
 
-  ofChanges(changes: readonly StateChange[]): string {
-    const directionOf = ({ before, after }: StateChange): number | undefined =>
+  ofChanges(changes: readonly Change[]): string {
+    const directionOf = ({ before, after }: Change): number | undefined =>
       typeof before === 'number' && typeof after === 'number' ? after - before : undefined
     return this.of(changes.map((change) => ({ ...change, direction: directionOf(change) })))
   }
@@ -73,7 +75,7 @@ export function shapedRows(scene: Scene, rows: readonly StepRow[]): (StepRow & S
 /** The cited steps, the faults and their effects, and the steps that sent the messages of those. */
 function keptSteps(scene: Scene): Set<number> {
   const { trace, flights } = scene
-  const kept = new Set([...referencedSteps(scene), ...stepsInFooter(scene)])
+  const kept = new Set([...referencedSteps(scene), ...scene.noted, ...stepsInFooter(scene)])
   for (const [index, { event, message = '', swallowed, lost }] of trace.steps.entries()) {
     const flight = flights.get(message)
     const original = flight?.original ?? flight
