@@ -28,7 +28,7 @@ const natural = always('natural', ({ n }) => n.get('a') >= 0)
 testSuite(machineSuite(counters('failing', { tiny: { top: 1 }, bad: { top: 2 }, late: { top: 1 } }), [low]))
 testSuite(machineSuite(counters('throwing', { good: { top: 1 }, bad: { top: 1, throws: true } }), [low]))
 const large = (name) => machineSuite(counters(name, { large: { top: 7 } }), [natural], { proved: ['large'] })
-testSuite(large('proved'), { quick: true })
+testSuite(large('proved'), { runs: 10 })
 testSuite(large('unproved'), { runs: 10, states: 100 })
 `
 

@@ -53,26 +53,16 @@ export function briefOrigin(trace: Trace, limit: WidthLimit): Phrase[] {
   ]
 }
 
-/** The messages in flight at the end. */
-function undeliveredFlights({ flights, trace }: Scene, isSummary: boolean): Flight[] {
+/** `store to replica1, replica3 (step 4)`: the messages in flight at the end, grouped by type and step. */
+function undeliveredPhrases(scene: Scene, limit: WidthLimit, isSummary: boolean): Phrase[] {
+  const { flights, trace } = scene
   // A message of the last step had no chance to arrive, and a redelivering network always keeps a copy.
   const isDelayed = ({ message, sentAt }: Flight): boolean =>
     sentAt < trace.steps.length && message.copyOf === undefined
   const ignored = new Set(trace.code?.ignored?.map(({ message }) => message.id))
-  return [...flights.values()].filter(
+  const left = [...flights.values()].filter(
     (flight) => flight.end === undefined && !ignored.has(flight.message.id) && (!isSummary || isDelayed(flight)),
   )
-}
-
-/** The steps that the footer of a summary points to. */
-export const stepsInFooter = (scene: Scene): number[] =>
-  undeliveredFlights(scene, true)
-    .slice(0, UNDELIVERED_MAX)
-    .map(({ sentAt }) => sentAt)
-
-/** `store to replica1, replica3 (step 4)`: the messages in flight at the end, grouped by type and step. */
-function undeliveredPhrases(scene: Scene, limit: WidthLimit, isSummary: boolean): Phrase[] {
-  const left = undeliveredFlights(scene, isSummary)
   const groups = new Map<string, { readonly type: string; readonly sentAt: number; readonly to: Set<string> }>()
   for (const { message, sentAt } of left.slice(0, UNDELIVERED_MAX)) {
     const name = isSegment(message.body) && message.body.$answers ? 'reply' : messageType(message.body, limit)

@@ -7,7 +7,6 @@
  */
 import type { StateChange } from '../trace.js'
 import { referencedSteps } from './calls.js'
-import { stepsInFooter } from './footer.js'
 import type { ShapedRow } from './repeated-rounds.js'
 import type { StepRow } from './rows.js'
 import { isForged, type Scene } from './scene.js'
@@ -66,7 +65,14 @@ export function shapedRows(scene: Scene, rows: readonly StepRow[]): (StepRow & S
       scene.trace.code?.steps[last - 1]?.location,
       JSON.stringify([step.details, call]).match(SOURCE_LOCATION),
     ]
-    const parts = [shapes.of({ ...rest, call }), shapes.ofChanges(changes), shapes.ofChanges(observed), locations]
+    // A message that never arrives may be the cause, unless every round leaves one like it.
+    const undelivered = step.sent.filter(({ id }) => scene.flights.get(id)?.end === undefined)
+    const parts = [
+      shapes.of({ ...rest, call, undelivered }),
+      shapes.ofChanges(changes),
+      shapes.ofChanges(observed),
+      locations,
+    ]
     const isKept = Array.from({ length: last - first + 1 }, (_, i) => first + i).some((number) => kept.has(number))
     return { ...row, shape: JSON.stringify(parts), isKept }
   })
@@ -75,7 +81,7 @@ export function shapedRows(scene: Scene, rows: readonly StepRow[]): (StepRow & S
 /** The cited steps, the faults and their effects, and the steps that sent the messages of those. */
 function keptSteps(scene: Scene): Set<number> {
   const { trace, flights } = scene
-  const kept = new Set([...referencedSteps(scene), ...scene.noted, ...stepsInFooter(scene)])
+  const kept = new Set([...referencedSteps(scene), ...scene.noted])
   for (const [index, { event, message = '', swallowed, lost }] of trace.steps.entries()) {
     const flight = flights.get(message)
     const original = flight?.original ?? flight
