@@ -26,7 +26,7 @@ const low = always('low', ({ n }) => n.get('a') < 2)
 const natural = always('natural', ({ n }) => n.get('a') >= 0)
 
 testSuite(machineSuite(counters('failing', { tiny: { top: 1 }, bad: { top: 2 }, late: { top: 1 } }), [low]))
-testSuite(machineSuite(counters('throwing', { good: { top: 1 }, bad: { top: 1, throws: true } }), [low]))
+testSuite(machineSuite(counters('throwing', { good: { top: 1, throws: false }, bad: { top: 1, throws: true } }), [low]))
 const large = (name) => machineSuite(counters(name, { large: { top: 7 } }), [natural], { proved: ['large'] })
 testSuite(large('proved'), { runs: 10 })
 testSuite(large('unproved'), { runs: 10, states: 100 })
@@ -58,6 +58,7 @@ test('each test keeps its result, and one that a violation left unfinished is sk
     "passed proved large: 'natural' holds",
     "failed unproved large: 'natural' holds",
   ])
+  expect(results[4]!.failureMessages[0]).toContain('broken action')
   expect(results.at(-1)!.failureMessages[0]).toContain('the suite requires a proof')
 })
 
