@@ -1,6 +1,8 @@
 /** Declares the tests of a suite. Each takes its result from `SuiteChecks`, and passes, fails or is skipped by itself. */
 import { afterAll, expect, type TestContext, test } from 'vitest'
 import { hasOwnCode } from '../explore/direct/index.js'
+import { BUDGETS, isBound } from '../kernel/base/events/index.js'
+import { isSafety } from '../kernel/base/property-kinds/index.js'
 import { maskText } from '../kernel/base/secrets/index.js'
 import type { AnyProperty, Suite } from '../properties/index.js'
 import { isAssertionsProperty, propertiesAndScriptsFor } from '../properties/internal.js'
@@ -23,7 +25,7 @@ import { closingLines } from './vitest-warnings.js'
 
 /** Runs and states bound the work. Vitest's default of 5 seconds would make the result depend on the machine. */
 const NO_TIMEOUT = { timeout: 0 }
-const UNFINISHED = 'not checked to the end: another test shows a violation of the contract'
+const UNFINISHED = 'not checked to the end: another test shows a violation'
 
 /**
  * StrykerJS runs only the tests during which a mutant's code ran, and would credit a shared check to the first of its
@@ -93,7 +95,8 @@ export class SuiteTests {
     const { unexercised = [], target, properties } = outcome
     const result = properties.find((each) => each.name === name)
     await assertRaisedBounds(raised, name, settings)
-    if (result !== undefined && hasSharedCheck && isUnfinished(outcome, result)) context.skip(UNFINISHED)
+    if (result !== undefined && hasSharedCheck && (isUnfinished(outcome, result) || this.#lacksRaise(outcome, result)))
+      context.skip(UNFINISHED)
     if (result !== undefined && propertyStatus(target, result, 'expectation') === 'skipped') context.skip()
     // The warning after the last test says why the property has no verdict.
     if (result === undefined && unexercised.some(({ names }) => names.includes(name))) context.skip()
@@ -119,6 +122,14 @@ export class SuiteTests {
     if (checks.hasSharedCheck && this.#isContractBroken) context.skip(UNFINISHED)
     if (worlds === undefined || worlds.count === 0) context.skip()
     else expect(worlds.interrupted, worldsText(worlds)).toBeUndefined()
+  }
+
+  /** A test covers raised bounds too, whose search ends at the first failure in any configuration. */
+  #lacksRaise({ budgets, raisedBounds }: TargetOutcome, property: CheckedProperty): boolean {
+    const hasBound = BUDGETS.some((name) => isBound(name) && budgets && budgets[name] > 0 && budgets[name] < Infinity)
+    if (!hasBound || this.#suite.worlds === false || property.verdict !== 'valid' || !isSafety(property)) return false
+    const hasFailedRaise = this.checks.failuresBeyond.some(({ target }) => target.raised !== undefined)
+    return this.#isContractBroken || (hasFailedRaise && raisedBounds === undefined && property.lemma === true)
   }
 
   get #isContractBroken(): boolean {

@@ -143,7 +143,7 @@ export function describeAsyncGuide({ app, sh, install }: Installation): void {
       const source = read(shop, 'booking.ts')
       writeFileSync(join(shop, 'booking.ts'), source.replace(correct!, broken!))
       const failed = await outputOf(shop, fails!, 1)
-      expect(failed).toMatch(/Tests +1 failed \| 3 passed/)
+      expect(failed).toMatch(/Tests +1 failed \| 1 passed \| 2 skipped/)
       expect(failed).toMatch(/ booking\.ts:\d+/)
       expect(diagramIn(await outputOf(shop, draws!, 1))).toBe(diagramIn(failed))
       expect(await outputOf(shop, replays!, 1)).toContain("reproduced: 'no seat is booked twice' is violated")

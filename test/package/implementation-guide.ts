@@ -32,6 +32,7 @@ export async function followImplementationGuide({ app, sh }: Pick<Installation, 
   const tested = await outputOf(app, 'npx vitest run implementation/commit --reporter verbose', 1)
   expect(tested).toContain('recovery: no vote on disk')
   expect(tested).toMatch(/× .*buggy.*no participant commits while another aborts/)
-  expect(tested).toMatch(/✓ .*fixed.*no participant commits while another aborts/)
   expect(tested).not.toMatch(/× .*fixed/)
+  const fixed = await outputOf(app, 'npx vitest run implementation/commit --reporter verbose -t fixed:', 0)
+  expect(fixed).toMatch(/✓ .*fixed.*no participant commits while another aborts/)
 }

@@ -71,7 +71,7 @@ export function describePostgresGuide({ app, sh, install }: Installation): void 
         read(shop, 'shop.ts').replace(correct!, () => broken!),
       )
       const failed = await outputOf(shop, fails!, 1)
-      expect(failed).toMatch(/Tests +1 failed \| 3 passed/)
+      expect(failed).toMatch(/Tests +1 failed \| .*\(4\)/)
       expect(failed).toMatch(
         /server\d\/0\.1 +select stock from products where id = 'lamp' → \(stock: 1\) +shop\.ts:\d+/,
       )

@@ -76,7 +76,7 @@ test('a suite runs as Vitest tests', { tags: ['long'], timeout: LONG.testMs }, a
   ]
   writeFileSync(join(cwd, 'counter.test.ts'), lines.join('\n'))
   const { stdout, stderr } = await vitest(cwd)
-  expect(stdout).toMatch(/1 failed \| 5 passed/)
+  expect(stdout).toMatch(/1 failed \| 5 skipped/)
   expect(stderr).toContain('disk.home = 1; counter.ts:10')
 })
 

@@ -4,7 +4,6 @@
  * All work is counted, and never timed, so a search ends at the same state on every machine.
  */
 import { NO_NUMBER } from '../../engine/engine.js'
-import type { ModelInstance } from './model-instance.js'
 
 export interface StateLimits {
   /** Maximum number of stored states. Default: no limit. */
@@ -15,7 +14,11 @@ export interface StateLimits {
   readonly callsMax?: number
 }
 
-export type WorkCounts = Partial<Pick<ModelInstance, 'countCalls' | 'countProgramSteps'>>
+/** See `ModelInstance`. */
+export interface WorkCounts {
+  countCalls?(): number
+  countProgramSteps?(): number
+}
 
 export interface SearchSize {
   readonly states: number

@@ -56,7 +56,7 @@ test('vitest: the tests have the names that the page shows, and a failing one pr
   const { stdout, stderr } = await vitest(cwd, './suite', './told', '--reporter=verbose')
   const [names, shown] = blocks(VITEST, 'text').map((text) => text.trim())
   for (const name of names!.split('\n')) expect(stdout).toContain(`✓ suite.test.ts > ${name}`)
-  expect(stdout).toMatch(/Tests +2 failed \| 8 passed/)
+  expect(stdout).toMatch(/Tests +2 failed \| 6 passed \| 2 skipped/)
   const general = (line: string) => line.replace(/--path \d+/, '--path n')
   const commands = `${stdout}${stderr}`.match(/^again: .*$/gm)!.map(general)
   expect(new Set(commands)).toEqual(new Set([general(shown!), general(shown!).replace('counter.ts', 'told.ts')]))

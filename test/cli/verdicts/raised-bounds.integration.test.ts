@@ -77,7 +77,7 @@ import { own } from './worlds.js'
 for (const suite of [fifth, limited, own]) testSuite(suite, { runs: 200 })`
   writeFileSync(join(cwd, 'bounds.test.ts'), source)
   const { stdout, stderr } = await vitest(cwd, './bounds')
-  expect(stdout).toMatch(/Tests +3 failed \| 5 passed/)
+  expect(stdout).toMatch(/Tests +2 failed \| 3 passed \| 3 skipped/)
   expect(stderr).toContain('It needs 5 timeouts.')
   expect(stderr).toContain('add this option to the suite: { worlds: { bounds: { timeout: 2 } } }')
   expect(stderr).toContain('It needs 5 requests.')
