@@ -81,8 +81,8 @@ interface BoundedOptions {
   readonly restrictionStates?: number
   /** Default: false. */
   readonly skipsSymbolic?: boolean
-  /** Continue while only lemmas are violated. Default: false. */
-  readonly pastLemmas?: boolean
+  /** The names of the properties at whose violation the search ends. Default: all. */
+  readonly until?: readonly string[]
   readonly modelFile: string | null
   readonly shouldStop?: () => boolean
 }
@@ -110,7 +110,7 @@ export function searchBounded(
     extendedStates,
     restrictionStates = states,
     skipsSymbolic = false,
-    pastLemmas = false,
+    until = properties.map(({ name }) => name),
     modelFile,
     shouldStop = () => false,
   }: BoundedOptions,
@@ -118,7 +118,7 @@ export function searchBounded(
   const declared = suite.exhaustive.find(({ name }) => name === given.config)
   const judged = properties.filter(({ name }) => !declared?.without?.includes(name))
   if (states < STATES_MIN || judged.length === 0) return undefined
-  const options = { states, extendedStates, restrictionStates, skipsSymbolic, pastLemmas, modelFile, shouldStop }
+  const options = { states, extendedStates, restrictionStates, skipsSymbolic, until, modelFile, shouldStop }
   const searcher = new Searcher(protocol, given, options)
   const expectationOf = (property: AnyProperty) => expectationIn(suite, property, given.config, given.faults)
   // An expected violation must not keep the other properties from being proved.
@@ -175,7 +175,7 @@ class Searcher {
   }
 
   isDecided(properties: readonly AnyProperty[]): boolean {
-    return properties.some((each) => this.hasCounterexample(each) && !(this.options.pastLemmas && each.lemma))
+    return properties.some((each) => this.hasCounterexample(each) && this.options.until.includes(each.name))
   }
 
   /** Searches again for the properties that a complete search left out or could not judge, now that the number of states is known. */
@@ -219,7 +219,7 @@ class Searcher {
       reductions,
       untilDecided,
     }
-    const searchesPast = properties.flatMap(({ name, lemma }) => (lemma && this.options.pastLemmas ? name : []))
+    const searchesPast = properties.map(({ name }) => name).filter((name) => !this.options.until.includes(name))
     const search = new AutomaticSearch(this.protocol, properties, { ...options, searchesPast })
     try {
       const report = search.run(this.#poll)

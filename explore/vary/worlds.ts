@@ -26,6 +26,8 @@ export interface WorldRequest {
   /** The number of the world under the seed, from 0. */
   readonly index: number
   readonly depth: number
+  /** The work of its runs. Default: enough for a few. */
+  readonly work?: number
 }
 
 export interface WorldSize {
@@ -122,7 +124,7 @@ export class WorldChecker {
     const properties = this.#promisesIn(config).toSorted((a, b) => Number(a.lemma ?? false) - Number(b.lemma ?? false))
     const runs = typeof config === 'string' ? undefined : this.#runsIn(config, properties, request)
     if (runs === undefined) return { work: WORK.setup }
-    const found = runs.sample(runSeed(request), WORK.world)
+    const found = runs.sample(runSeed(request), request.work ?? WORK.world)
     const result = { work: WORK.setup + runs.work, size: sizeOf(runs.sampler.system.cluster) }
     return found === undefined ? result : { ...result, failure: failureIn(config, runSeed(request), found) }
   }

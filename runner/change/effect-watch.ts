@@ -53,7 +53,8 @@ export class EffectWatch {
         .get(keyOf(job.target))
         ?.every((each) => job.type === 'scopes' || each.start !== undefined || !differs(each)) ?? false
     // A world is no configuration of the check, so whoever asked for it reads the comparison from its answer.
-    const hasDiffered = ({ target: { reference } }: JudgingJob): boolean =>
+    const hasDiffered = ({ target: { reference }, hasDiffered: inWorld }: JudgingJob & { type: 'world' }): boolean =>
+      inWorld === true ||
       targets.some(({ config }) =>
         this.#answers.get(keyOf({ reference, config }))?.some((each) => each.start === undefined && differs(each)),
       )

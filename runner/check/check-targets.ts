@@ -1,18 +1,23 @@
 /**
  * Executes a check, in this order: it replays the saved failures, makes the first search of each suite, and then runs rounds in which
- * every unfinished target gets more work. Generated worlds and raised bounds follow the first two rounds. The order puts what is likeliest to show a bug before what only a pass needs.
+ * every unfinished target gets more work. The searches beyond the declared scope (`beyond/`) have their turns in between. The order
+ * puts what is likeliest to show a bug before what only a pass needs.
  */
 
+import type { Suite } from '../../properties/index.js'
 import { configName, isGeneral, type Target } from '../loading/targets.js'
 import type { RunProgress } from '../options/types.js'
 import { warn } from '../platform/environment.js'
+import type { JobRunner } from '../workers/deadline.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
+import type { Turn } from './beyond/policy.js'
+import { BeyondScope } from './beyond/stage.js'
 import type { DetailSelector, ViolationsSoFar } from './early-violations.js'
-import { type FirstOutcome, searchSuites } from './first-search/run.js'
-import { breaksContract, endsCheck, endsSuite } from './goal.js'
+import { searchSuites } from './first-search/run.js'
+import { endsCheck, endsSuite } from './goal.js'
 import type { CheckPlan } from './plan.js'
-import { type PlannedTarget, plannedTargets } from './planned-targets.js'
+import { plannedTargets } from './planned-targets.js'
 import { ProgressCounter } from './progress-counter.js'
 import { countsTowardsVerdict } from './report-context.js'
 import { failsAgain } from './saved-failures/entries.js'
@@ -22,9 +27,7 @@ import { type CheckSession, ScheduledTarget } from './scheduled-target.js'
 import { skippedOutcome } from './skipped.js'
 import type { RoundResult } from './target-check.js'
 import type { TargetOutcome } from './target-outcome.js'
-import type { FurtherSearch, WorldCheck, WorldContext, WorldTurn } from './worlds/findings.js'
-import { boundsSearchesOf } from './worlds/raised-search.js'
-import { WorldSearch } from './worlds/search.js'
+import type { WorldContext } from './worlds/findings.js'
 
 type ViolationsListener = (violations: ViolationsSoFar) => void
 
@@ -44,94 +47,82 @@ export async function checkTargets(
   const planned = plannedTargets(checkPlan)
   const saved = checkPlan.usesDatabase ? await rerunSaved(pool, planned, stop) : new Map<Target, Rerun[]>()
   updateBeforeCheck([...saved.values()].flat())
-  const progress = new ProgressCounter(planned.length, onProgress)
   const targets: ScheduledTarget[] = []
-  const firstOutcomes = new Map<Target['suite'], FirstOutcome>()
-  const reportsEarly = onViolations !== undefined
-  const session = {
+  const session: CheckSession = {
     pool,
     stop,
     checkPlan,
-    progress,
+    progress: new ProgressCounter(planned.length, onProgress),
     selectDetails,
-    reportsEarly,
+    reportsEarly: onViolations !== undefined,
     saved,
     targets,
-    firstOutcomes,
-    lemmaRounds: new Set<Target['suite']>(),
+    firstOutcomes: new Map(),
+    lemmaRounds: new Set(),
   }
   targets.push(...planned.map((each, position) => new ScheduledTarget(session, each, position)))
 
   const runRoundOf = (due: readonly ScheduledTarget[]) => giveRound(session, due, onViolations)
-  const worlds = furtherSearchesOf(checkPlan, planned, {
-    pool,
-    stop,
-    checkWorld: worldCheckOf(pool, stop, selectDetails),
-  })
-  const searchWorlds = (turn: WorldTurn) => giveWorldsTurn(session, worlds, turn)
-
-  // A target that is known to fail has its first round at once, which shows the violation and may end its suite.
-  await runRoundOf(targets.filter(({ target }) => target.caughtBy === null && failsAgain(saved.get(target))))
-  if (checkPlan.usesDatabase) await searchWorlds('saved')
-  const unskipped = planned.filter((_, i) => targets[i]!.skippedBy === undefined)
-  for await (const first of searchSuites(pool, unskipped, saved, stop, progress.start)) {
-    firstOutcomes.set(first.suite, first)
-    await runRoundOf(targets.filter(({ target }) => target === first.leader))
-    if (!targets.some(({ isOpen }) => isOpen)) break
+  const beyond = new BeyondScope(checkPlan, planned, worldContextOf(session, selectDetails))
+  const goBeyond = async (turn: Turn, suites?: readonly Suite[]): Promise<void> => {
+    const outcomes = targets.flatMap(({ result }) => result?.outcome ?? [])
+    await beyond.take(turn, outcomes, suites)
+    for (const { lead, findings } of beyond.searches)
+      if (findings.failure !== undefined) skipEnded(session, { ...findings.failure, target: lead }, targets)
   }
+  /** Returns the suites whose search has found nothing, and has ended in this way. */
+  const searchFirst = async (suites: readonly Suite[], end: 'paused' | 'spent'): Promise<Suite[]> => {
+    const due = planned.filter(({ target }, i) => suites.includes(target.suite) && targets[i]!.skippedBy === undefined)
+    const unfailed: Suite[] = []
+    for await (const first of searchSuites(session, due, end === 'paused' ? beyond.pausing : [])) {
+      session.firstOutcomes.set(first.suite, first)
+      if (first.end === end && first.findings.size === 0) unfailed.push(first.suite)
+      await runRoundOf(targets.filter(({ target }) => target === first.leader))
+      if (!targets.some(({ isOpen }) => isOpen)) break
+    }
+    return unfailed
+  }
+
+  // A target that is known to fail has its first round at once, which shows the violation without any search.
+  const failing = targets.filter(({ target }) => target.caughtBy === null && failsAgain(saved.get(target)))
+  await runRoundOf(failing)
+  if (checkPlan.usesDatabase) await goBeyond('saved')
+  const suites = targets.map(({ target }) => target.suite)
+  // A search that ends before its pause has small configurations, whose rounds cost less than the worlds.
+  const paused = await searchFirst(
+    suites.filter((suite) => !failing.some(({ target }) => target.suite === suite)),
+    'paused',
+  )
+  await goBeyond('pause', paused)
+  await goBeyond('first search', await searchFirst(paused, 'spent'))
   const ordered = inOrderOfRounds(targets)
   await runRoundOf(ordered.filter(({ result }) => result === undefined))
-  await searchWorlds('first')
+  await goBeyond('first round')
   await runRoundOf(ordered)
-  await searchWorlds('rest')
+  await goBeyond('second round')
   while (targets.some(({ isOpen }) => isOpen)) await runRoundOf(ordered)
-  await searchWorlds('last')
+  await goBeyond('last round')
 
   const outcomes = targets.map(finalOutcomeOf)
-  const failedWorlds = worlds.flatMap(({ findings }) => findings.result ?? [])
-  throwUnlessReported([...outcomes, ...failedWorlds], checkPlan)
+  throwUnlessReported(beyond.addTo(outcomes), checkPlan)
   const updated = planned.map(({ target, plan }, i) =>
     updateAfterCheck(outcomes[i]!, saved.get(target) ?? [], { plan, isStopped: stop.reason() !== undefined }),
   )
-  return [...updated.map((outcome) => worlds.reduce((each, search) => search.addTo(each), outcome)), ...failedWorlds]
+  return beyond.addTo(updated)
 }
 
-function furtherSearchesOf(
-  { worlds }: CheckPlan,
-  planned: readonly PlannedTarget[],
-  context: WorldContext,
-): FurtherSearch[] {
-  if (worlds === undefined) return []
-  const generated = worlds.suites.map((configs) => new WorldSearch(configs, worlds, context))
-  return [...generated, ...boundsSearchesOf(planned, worlds, context)]
-}
-
-export const worldCheckOf =
-  (pool: WorkerPool, stop: Stop, selectDetails: DetailSelector): WorldCheck =>
-  async (target, sampling, usesDatabase) => {
+/** By default, every violation gets its source code and advice. */
+export const worldContextOf = (
+  { pool, stop }: JobRunner,
+  selectDetails: DetailSelector = () => ({ hasAdvice: () => true, hasCode: () => true }),
+): WorldContext => ({
+  pool,
+  stop,
+  async checkWorld(target, sampling, usesDatabase) {
     const alone = { groups: [{ targets: [target], isWholeSuite: false }], sampling, isOverview: false, usesDatabase }
     return (await checkTargets(pool, alone, stop, () => {}, selectDetails))[0]!
-  }
-
-/** Only a suite that would pass gets worlds and raised bounds, or one that violates nothing but lemmas. */
-async function giveWorldsTurn(session: CheckSession, worlds: readonly FurtherSearch[], turn: WorldTurn): Promise<void> {
-  const { targets, checkPlan } = session
-  for (const search of worlds) {
-    const { lead } = search
-    const configs = targets.filter(({ target }) => target.suite === lead.suite && target.caughtBy === null)
-    const failures = worlds.flatMap(({ findings }) => findings.failure ?? [])
-    const others = [...targets.flatMap(({ result }) => result?.outcome ?? []), ...failures]
-    if (others.some(({ properties }) => endsCheck(checkPlan.sampling.goal, properties))) return
-    const outcomes = [
-      ...configs.flatMap(({ result }) => result?.outcome ?? []),
-      ...failures.filter(({ target }) => target.suite === lead.suite),
-    ]
-    if (outcomes.some(({ properties, error }) => error !== undefined || breaksContract(properties))) continue
-    await search.take(turn, outcomes)
-    const { failure } = search.findings
-    if (failure !== undefined) skipEnded(session, { ...failure, target: lead }, targets)
-  }
-}
+  },
+})
 
 /** A general configuration is the likeliest to show a bug that the first search does not look for, so it goes first. */
 function inOrderOfRounds(targets: readonly ScheduledTarget[]): ScheduledTarget[] {

@@ -30,7 +30,7 @@ export const needsDirectRuns = (target: Target): boolean =>
 /** Returns `undefined` if the target needs no direct runs, or if the check is stopped before they end. */
 export async function runDirectly(
   { pool, stop }: { readonly pool: WorkerPool; readonly stop: Stop },
-  target: Target,
+  target: Target & Pick<WireTarget, 'copy'>,
   faults: FaultBudgets,
   steps: number,
 ): Promise<DirectReport | undefined> {

@@ -6,8 +6,9 @@
  * the same point for any number of workers.
  */
 import type { PropertyVerdict } from '../../explore/index.js'
-import { isScript } from '../../kernel/base/property-kinds/index.js'
-import type { Target } from '../loading/targets.js'
+import { isReachability, isScript } from '../../kernel/base/property-kinds/index.js'
+import type { AnyProperty } from '../../properties/index.js'
+import { expected, type Target } from '../loading/targets.js'
 
 /**
  * Whether a property that should hold is violated. A script does not count: it is `invalid` if no run can follow it,
@@ -27,6 +28,8 @@ export interface Goal {
    * - `limits`: it ends only the deeper searches, since flags have asked for work, or each property is a test of its own.
    */
   readonly stopsAt: 'violation' | 'broken-contract' | 'limits'
+  /** Set if a violated lemma ends a search as a violation of the contract does, because the contract is searched by other means. */
+  readonly isLemmaDecisive?: boolean
   /** Set if a flag gave the number of runs. They are then made even after a proof, or once a planted bug is caught. */
   readonly makesAllRuns: boolean
   /** Set if the report gives a planted bug one line, so that it needs no work besides being caught. */
@@ -35,9 +38,18 @@ export interface Goal {
   readonly drawsExpected: boolean
 }
 
-/** Whether a violation of the property would end the searches for others. */
-export const isDecisive = ({ stopsAt }: Goal, { expected, lemma }: PropertyVerdict): boolean =>
-  expected === 'holds' && (!lemma || stopsAt === 'violation')
+/**
+ * The names of the properties whose violation decides the check of the target. Every search is given them, ends at the first that is
+ * violated, and goes on past any other. A lemma often describes the very thing that the user meant to change, so a search that ended
+ * at one would hide the bug.
+ */
+export function decisiveAmong({ isLemmaDecisive }: Goal, target: Target, properties = target.properties): string[] {
+  const isDecisive = (each: AnyProperty): boolean =>
+    target.caughtBy === null
+      ? expected(target, each) === 'holds' && !isReachability(each) && (!each.lemma || isLemmaDecisive === true)
+      : each.name === target.caughtBy
+  return properties.filter(isDecisive).map(({ name }) => name)
+}
 
 export const endsCheck = ({ stopsAt }: Goal, properties: readonly PropertyVerdict[]): boolean =>
   stopsAt === 'violation' && hasUnexpectedViolation(properties)

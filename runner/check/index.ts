@@ -1,5 +1,6 @@
 /** `check`: its plan, its phases and its result. */
 
+export { allowsWorlds } from './beyond/policy.js'
 export { detailsForDiagram, type ViolationsSoFar } from './early-violations.js'
 export { breaksContract, hasUnexpectedViolation } from './goal.js'
 export { checkJson } from './json.js'
@@ -16,4 +17,3 @@ export { checkAssumptions, checkEvidence, summariseCheck } from './summary.js'
 export { isCaught, savedFailureFile, type TargetOutcome, uncountedFailuresOf } from './target-outcome.js'
 export { violatingProperty, type Witnesses } from './witnesses.js'
 export { runWorlds } from './worlds/alone.js'
-export { allowsWorlds } from './worlds/plan.js'

@@ -1,5 +1,6 @@
 /** The law that more effort never finds less, for the plans: no flag that asks for more work lowers a limit, or switches a search off. */
 import { expect, test } from 'vitest'
+import { BEYOND } from './beyond/policy.js'
 import { largestPlan } from './group-plans.js'
 import type { CheckFlags } from './options.js'
 import { RoundSchedule } from './rounds.js'
@@ -23,10 +24,9 @@ function workOf(given: Partial<CheckFlags>): Record<string, number> {
     lateRuns: Number(plan.hasLateRuns),
     afterScripts: flags.quick ? plan.scripts!.steps.first : plan.scripts!.steps.last,
     deadlineRuns: flags.quick ? (plan.scaleRuns ?? plan.runs) : plan.runs,
-    worlds: worlds.totalWork(3),
+    ...BEYOND.worlds.limitsAt(worlds.runs, 3),
     worldDepth: worlds.reproduction.depth,
-    nearBounds: worlds.raisedRuns.near,
-    farBounds: worlds.raisedRuns.far,
+    ...BEYOND.raisedBounds.limitsAt(worlds.runs),
   }
 }
 
@@ -57,5 +57,5 @@ test.each(LADDERS.flatMap((ladder) => ladder.slice(1).map((more, i) => [more, la
 )
 
 test('a few runs get little work beyond the named configurations', () => {
-  expect(workOf({ runs: 5 })).toMatchObject({ worlds: 1_000, nearBounds: 5, farBounds: 5 })
+  expect(workOf({ runs: 5 })).toMatchObject({ inAll: 1_000, nearRuns: 5, farRuns: 5 })
 })

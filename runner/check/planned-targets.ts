@@ -20,3 +20,10 @@ export function plannedTargets(checkPlan: CheckPlan): PlannedTarget[] {
     })
   })
 }
+
+/** The configurations of each suite, without its planted bugs. */
+export function configurationsBySuite(planned: readonly PlannedTarget[]): PlannedTarget[][] {
+  const configs = planned.filter(({ target }) => target.caughtBy === null)
+  const suites = [...new Set(configs.map(({ target }) => target.suite))]
+  return suites.map((suite) => configs.filter(({ target }) => target.suite === suite))
+}

@@ -36,7 +36,7 @@ export interface CheckSession {
   /** In the order of the plan. */
   readonly targets: readonly ScheduledTarget[]
   /** A suite is added before any of its targets has a round. */
-  readonly firstOutcomes: ReadonlyMap<Target['suite'], FirstOutcome>
+  readonly firstOutcomes: Map<Target['suite'], FirstOutcome>
   /** The suites in which a target has asked for the extra round after a violated lemma. */
   readonly lemmaRounds: Set<Target['suite']>
 }
@@ -107,7 +107,7 @@ export class ScheduledTarget {
     const first = target.caughtBy === null ? session.firstOutcomes.get(target.suite) : undefined
     // A first search that ended at a finding left the rest of its work undone. That is harmless if the finding was confirmed, since the
     // model has failed then. If it was not, this target must make up for that work with its own searches.
-    const followsFirstSearch = first !== undefined && (first.isSpent || this.hasModelFailed)
+    const followsFirstSearch = first !== undefined && (first.end === 'spent' || this.hasModelFailed)
     const ownPlan = await withBackgroundBudgets(pool, target, this.#plan, stop)
     const isListed = checkPlan.groups.some((group) => isListedGroup(group, checkPlan) && group.targets.includes(target))
     const inputs: CheckInputs = {

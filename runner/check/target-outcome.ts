@@ -73,7 +73,7 @@ export interface WorldsOutcome {
   readonly generated: number
   /** The number of those that got runs. */
   readonly count: number
-  /** Whether a step differed from the base's. They are compared only while none has in a named configuration. */
+  /** Whether a step differed from the base's. They are compared only until one has, here or in a named configuration. */
   readonly hasDiffered: boolean
   /** The largest of each size. */
   readonly largest: WorldSize

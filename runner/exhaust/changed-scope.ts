@@ -8,7 +8,7 @@ import type { BudgetName } from '../../kernel/base/events/index.js'
 import { propertiesFor } from '../../properties/index.js'
 import { differsInRuns, differsInWorlds, type Sampling } from '../change/index.js'
 import type { UntestedChange } from '../change/result.js'
-import { allowsWorlds, hasRaisedBounds } from '../check/worlds/plan.js'
+import { allowsWorlds, BEYOND } from '../check/beyond/policy.js'
 import { FAR, RaisableBounds } from '../check/worlds/raised-target.js'
 import { changedBaseOf, previousModelOf } from '../loading/changed-base.js'
 import { configName, exhaustiveScopesOf, expectationAt, type Target } from '../loading/targets.js'
@@ -79,7 +79,7 @@ async function findElsewhere(search: Search, sampling: Sampling): Promise<Change
 
 /** A change to the fifth retry takes effect in no scope that allows two timeouts. */
 async function differsWithRaisedBounds(sampling: Sampling, target: Target): Promise<boolean> {
-  if (!hasRaisedBounds(target)) return false
+  if (!BEYOND.raisedBounds.appliesTo(target)) return false
   const bounds = new RaisableBounds(target)
   const raised = bounds.raise(bounds.above(Object.keys(bounds.declared) as BudgetName[], FAR), target.properties)
   if (raised === undefined) return false

@@ -1,11 +1,14 @@
 /** Converts a target to a serialisable form for workers, and back. */
 import { recordAssertions } from '../../explore/analyses/assertions/index.js'
 import { schedulerDefault } from '../../explore/index.js'
+import { getOrInsert } from '../../kernel/base/index.js'
 import { type AnyProtocol, System, type SystemOptions } from '../../kernel/index.js'
 import type { AnyProperty, Suite } from '../../properties/index.js'
 import { ASSERTIONS_HOLD, assertionsPlaceholder } from '../../properties/internal.js'
+import { registerCopies } from './copies.js'
 import { applicableFaults, type FaultBudgets } from './fault-budgets.js'
 import { type ProtocolReference, protocolIn } from './find-protocol.js'
+import { freshCopyOf } from './fresh-copy.js'
 import { suitesOf, type Target } from './targets.js'
 
 export interface WireTarget {
@@ -15,6 +18,12 @@ export interface WireTarget {
   readonly workload?: Target['workload']
   /** Set for a generated world, and for raised bounds. Such a job is no part of the work on a configuration of the check. */
   readonly isWorld?: true
+  /**
+   * Loads a copy of the model's files, and leaves the model itself untouched: the one copy that a worker keeps, or a new one. Code
+   * that collects values in a closure is impure, but the direct runs notice that only while it still meets new values. So all work
+   * that comes before them must use a copy.
+   */
+  readonly copy?: 'kept' | 'new' | undefined
   /** Raises the clock's horizon to this tick. */
   readonly lastTick?: number | undefined
   /** The stream of random values. Default: 0. */
@@ -28,11 +37,11 @@ export interface WireTarget {
 
 /** `scheduler` may be omitted for jobs that do not sample. */
 export function wireTarget(
-  target: Target & Pick<WireTarget, 'stream'>,
+  target: Target & Pick<WireTarget, 'stream' | 'copy'>,
   faults: FaultBudgets,
   scheduler = schedulerDefault.name,
 ): WireTarget {
-  const { reference, config, workload, stream, properties, isWorld } = target
+  const { reference, config, workload, stream, copy, properties, isWorld } = target
   return {
     reference,
     config,
@@ -40,6 +49,7 @@ export function wireTarget(
     ...(workload && { workload }),
     ...(isWorld && { isWorld }),
     ...(stream && { stream }),
+    ...(copy && { copy }),
     scheduler,
     properties: properties.map(({ name }) => name),
   }
@@ -52,9 +62,24 @@ interface WorkerModel {
   readonly options: SystemOptions & Pick<WireTarget, 'config'>
 }
 
+/** By the suite of which each is a copy. */
+const keptCopies = new WeakMap<Suite, Promise<Map<string, Suite>>>()
+
+/** Throws if a copy is wanted, and the files cannot be evaluated twice. */
+async function suitesFor({ reference, copy }: WireTarget): Promise<Map<string, Suite>> {
+  const suites = await suitesOf(reference.file, reference.suite)
+  if (copy === undefined) return suites
+  const load = async (): Promise<Map<string, Suite>> => {
+    const suite = await freshCopyOf(reference)
+    if (suite === undefined) throw new Error(`expected the suite ${reference.suite} in a copy of its file, got none`)
+    return registerCopies(new Map([[reference.suite, suite]]))
+  }
+  return copy === 'new' ? load() : getOrInsert(keptCopies, suites.get(reference.suite)!, load)
+}
+
 export async function loadWireTarget(target: WireTarget): Promise<WorkerModel> {
   const { reference, config, faults, workload, lastTick, stream, properties } = target
-  const suites = await suitesOf(reference.file, reference.suite)
+  const suites = await suitesFor(target)
   const suite = suites.get(reference.suite)!
   const protocol = protocolIn(suites, reference)
   const options = {

@@ -133,7 +133,7 @@ export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequ
         // A script was written with a bug in mind, so it would overstate what the properties catch.
         scripts: undefined,
         // After a violated lemma, the contract gets a trial of its own.
-        pastLemma: undefined,
+        goal: { ...sampling.goal, isLemmaDecisive: bail },
         finishesBatches: true,
         proofStates: 0,
       }

@@ -1,4 +1,5 @@
 /** Waits for jobs under a deadline, because a model may never return. */
+import type { Answers, Job } from './messages.js'
 import { SHRINK_GRACE_MS, WorkerLost, type WorkerPool } from './pool.js'
 import type { Stop } from './stop.js'
 
@@ -37,6 +38,22 @@ export async function awaitJob<T>(
     if (error instanceof WorkerLost) return { lost: error.message }
     throw error
   }
+}
+
+/** Where jobs run, and what ends the wait for them. */
+export interface JobRunner {
+  readonly pool: WorkerPool
+  readonly stop: Stop
+}
+
+/** Runs a job for a caller that needs no reason if there is no answer, because of a stop or a lost worker. */
+export async function answerTo<T extends Job['type']>(
+  { pool, stop }: JobRunner,
+  job: Job & { type: T },
+  grace?: GracePeriod,
+): Promise<Answers[T] | undefined> {
+  const result = await awaitJob(pool, pool.run<T>(job), stop, grace)
+  return 'answer' in result ? result.answer : undefined
 }
 
 const delay = (ms: number): Promise<void> =>

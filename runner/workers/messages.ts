@@ -117,7 +117,7 @@ export type Job =
       readonly extendedStates?: number
       readonly restrictionStates: number
       readonly skipsSymbolic: boolean
-      readonly pastLemmas?: boolean
+      readonly until?: readonly string[]
     }
   | { readonly type: 'scopes'; readonly target: WireTarget; readonly states: number }
   | {

@@ -2,6 +2,7 @@
 import type { Job } from './messages.js'
 
 export function resumptionKeyOf(job: Job): string | undefined {
+  if (job.type === 'firstSearch') return JSON.stringify([job.configurations, job.request])
   if (job.type !== 'guided') return undefined
   const { strategy, seed, depth } = job.request
   return JSON.stringify([job.target, strategy, seed, depth])

@@ -5,7 +5,7 @@ import { type AnyProperty, always, finallyHolds } from '../../../properties/inde
 import { type TickingView, ticking, ticksOf } from '../../../test/soundness/ticking.js'
 import { Judge } from '../../judging/judge.js'
 import { replayPath } from '../guided/path.js'
-import { confirmedViolations, firstSearch } from './first-search.js'
+import { confirmedViolations, FirstSearch } from './first-search.js'
 
 const { role, next, send, complete, setTimer, protocol } = vocabulary<{
   role: 'front' | 'store'
@@ -81,7 +81,7 @@ const atTheEnd = (name: string, holds: (view: View) => boolean) => finallyHolds(
 const sentOf = ({ nodes }: View): number => nodes.front.reduce((sum: number, { sent }) => sum + sent, 0)
 const countsOnce = invariant('counts once', (view) => view.nodes.store[0]!.total <= sentOf(view))
 const countsAll = atTheEnd('counts all', (view) => view.nodes.store[0]!.total >= sentOf(view))
-const REQUEST = { seed: 1, depth: 60, work: 30_000, undecisive: [] as string[] }
+const REQUEST = { seed: 1, depth: 60, work: 30_000, until: ['counts once', 'counts all', 'is answered'] }
 
 function search(
   model: ReturnType<typeof counter>,
@@ -96,7 +96,7 @@ function search(
     properties,
     isGeneral: config === 'busy',
   }))
-  const result = firstSearch(configurations, { ...REQUEST, ...request }, options)
+  const result = new FirstSearch(configurations, { ...REQUEST, ...request }).run(options)
   const findings = result.findings.map(({ index, path }) => {
     const judge = new Judge(new System(model, { config: configs[index]! }))
     const confirm = () => confirmedViolations(path, properties, judge).map(({ property }) => property)
@@ -155,12 +155,11 @@ test('a handler that throws is a finding, whose steps throw again', () => {
   expect(findings[0]!.confirm).toThrow('repeated')
 })
 
-test('an undecisive violation is recorded once, and the search goes on to a decisive one', () => {
+test('the violation of a lemma is recorded once, and the search goes on to a decisive one', () => {
   const staysAtZero = invariant('stays at zero', (view) => view.nodes.store[0]!.total === 0)
-  const request = { undecisive: ['stays at zero'] }
-  const correct = search(counter(), ['calm', 'pair'], [staysAtZero, countsOnce], request)
+  const correct = search(counter(), ['calm', 'pair'], [staysAtZero, countsOnce])
   expect([correct.end, correct.findings.map(({ confirm }) => confirm())]).toEqual(['spent', [['stays at zero']]])
-  const buggy = search(counter('counts twice'), ['calm', 'pair'], [staysAtZero, countsOnce], request)
+  const buggy = search(counter('counts twice'), ['calm', 'pair'], [staysAtZero, countsOnce])
   expect(buggy.end).toBe('found')
   expect(buggy.findings.at(-1)!.confirm()).toContain('counts once')
 })
@@ -168,10 +167,22 @@ test('an undecisive violation is recorded once, and the search goes on to a deci
 test('a covering run that cannot be followed is skipped', () => {
   const impossible = [{ position: 99, alternative: 7 }]
   const configuration = { protocol: counter(), options: { config: 'pair' }, properties: [countsOnce], isGeneral: false }
-  expect(firstSearch([{ ...configuration, coveringRuns: [impossible, []] }], REQUEST)).toMatchObject({
+  expect(new FirstSearch([{ ...configuration, coveringRuns: [impossible, []] }], REQUEST).run()).toMatchObject({
     end: 'spent',
     findings: [],
   })
+})
+
+test('a pause changes nothing that the search finds, and loses no work', () => {
+  const configurations = ['calm', 'busy'].map((config) => ({
+    protocol: counter('counts twice'),
+    options: { config },
+    properties: [countsOnce],
+    isGeneral: false,
+  }))
+  const paused = new FirstSearch(configurations, REQUEST)
+  expect(paused.run({ pauseAt: 1 })).toMatchObject({ end: 'paused', findings: [] })
+  expect(paused.run()).toEqual({ ...new FirstSearch(configurations, REQUEST).run(), end: 'found' })
 })
 
 test('a search that is stopped does not count as spent', () => {
@@ -181,6 +192,8 @@ test('a search that is stopped does not count as spent', () => {
 test('a correct protocol that needs more steps than the probe takes is not blamed', () => {
   const model = ticking(50_000, 2)
   const properties = [finallyHolds<TickingView>('ends', (view) => ticksOf(view) === 50_000) as AnyProperty]
-  const request = { seed: 1, depth: 60, work: 20, undecisive: [] }
-  expect(firstSearch([{ protocol: model, options: {}, properties, isGeneral: false }], request).findings).toEqual([])
+  const request = { seed: 1, depth: 60, work: 20, until: ['ends'] }
+  expect(
+    new FirstSearch([{ protocol: model, options: {}, properties, isGeneral: false }], request).run().findings,
+  ).toEqual([])
 })

@@ -21,11 +21,11 @@ export interface FirstSearchRequest {
   readonly depth: number
   /** The most work. A step is one unit, and a call of a handler whose result is not cached is three more. */
   readonly work: number
-  /** The properties whose violation is recorded without ending the search. */
-  readonly undecisive: readonly string[]
+  /** The names of the properties at whose violation the search ends. That of any other is only recorded. */
+  readonly until: readonly string[]
   /**
-   * If given, the first such violation does end the search, unless this much further work in its configuration finds a
-   * decisive one.
+   * If given, the first violation of another property does end the search, unless this much further work in its configuration
+   * violates one of `until`.
    */
   readonly workPastLemma?: number
 }
@@ -34,12 +34,14 @@ export interface FirstSearchRequest {
 export interface FirstSearchResult {
   /** In the order in which they were found. Only the last can have ended the search. */
   readonly findings: readonly FirstFinding[]
-  /** `spent`: it did all the work that was due, and found no decisive violation. */
-  readonly end: 'found' | 'spent' | 'stopped'
+  /** `spent`: it did all the work that was due, and violated none of `until`. */
+  readonly end: 'found' | 'spent' | 'stopped' | 'paused'
   readonly work: number
 }
 
 interface FirstSearchOptions {
+  /** The search pauses after this much work, unless it has found something. A pause changes nothing that it finds. */
+  readonly pauseAt?: number | undefined
   /** Polled between turns. */
   readonly shouldStop?: () => boolean
   readonly onProgress?: (work: number) => void
@@ -51,45 +53,58 @@ const WORK_MIN = 40_000
 const WORK_MIN_IF_SMALL = 2_000
 const PROGRESS_WORK = 2_000
 
-export function firstSearch(
-  configurations: readonly SearchedConfiguration[],
-  request: FirstSearchRequest,
-  { shouldStop = () => false, onProgress }: FirstSearchOptions = {},
-): FirstSearchResult {
-  const shared = new SharedSearch(configurations, { random: seededSource(String(request.seed)), depth: request.depth })
-  const findings: FirstFinding[] = []
-  const violated = new Set<string>()
-  const resultOf = (end: FirstSearchResult['end']): FirstSearchResult => ({ findings, end, work: shared.work })
-  let lemma: { readonly index: number; readonly violation: ViolatingPath; readonly endsAt: number } | undefined
-  for (let reportedAt = 0; shared.work < (lemma?.endsAt ?? workDue(shared, request)); ) {
-    if (shouldStop()) return resultOf('stopped')
-    const { index, take } = shared.nextTurn(lemma?.index)
-    if (catchModelError(take) instanceof ModelError) {
-      findings.push({ index, path: shared.existingSearchOf(index)?.latestPath ?? [] })
-      return resultOf('found')
-    }
-    const search = shared.searchOf(index)
-    const violations = search.hasViolations
-      ? search.takeViolations().filter(({ property }) => !violated.has(property.name))
-      : []
-    const decisive = violations.find(({ property }) => !request.undecisive.includes(property.name))
-    if (decisive !== undefined) {
-      findings.push(smallestViolation(shared, index, decisive, { undecisive: request.undecisive, shouldStop }))
-      return resultOf('found')
-    }
-    if (violations.length > 0 && request.workPastLemma !== undefined)
-      lemma ??= { index, violation: violations[0]!, endsAt: shared.work + request.workPastLemma }
-    for (const { property, path } of violations) {
-      violated.add(property.name)
-      findings.push({ index, path })
-    }
-    if (shared.work - reportedAt < PROGRESS_WORK) continue
-    reportedAt = shared.work
-    onProgress?.(reportedAt)
+export class FirstSearch {
+  readonly #shared: SharedSearch
+
+  constructor(
+    configurations: readonly SearchedConfiguration[],
+    private readonly request: FirstSearchRequest,
+  ) {
+    this.#shared = new SharedSearch(configurations, {
+      random: seededSource(String(request.seed)),
+      depth: request.depth,
+    })
   }
-  if (lemma === undefined) return resultOf('spent')
-  const smallest = smallestViolation(shared, lemma.index, lemma.violation, { undecisive: [], shouldStop })
-  return { ...resultOf('found'), findings: [smallest] }
+
+  /** Call it again only after a pause, to go on from there. */
+  run({ pauseAt = Infinity, shouldStop = () => false, onProgress }: FirstSearchOptions = {}): FirstSearchResult {
+    const [shared, request] = [this.#shared, this.request]
+    const isDecisive = ({ name }: AnyProperty): boolean => request.until.includes(name)
+    const findings: FirstFinding[] = []
+    const violated = new Set<string>()
+    const resultOf = (end: FirstSearchResult['end']): FirstSearchResult => ({ findings, end, work: shared.work })
+    let lemma: { readonly index: number; readonly violation: ViolatingPath; readonly endsAt: number } | undefined
+    for (let reportedAt = 0; shared.work < (lemma?.endsAt ?? workDue(shared, request)); ) {
+      if (shouldStop()) return resultOf('stopped')
+      if (shared.work >= pauseAt && findings.length === 0) return resultOf('paused')
+      const { index, take } = shared.nextTurn(lemma?.index)
+      if (catchModelError(take) instanceof ModelError) {
+        findings.push({ index, path: shared.existingSearchOf(index)?.latestPath ?? [] })
+        return resultOf('found')
+      }
+      const search = shared.searchOf(index)
+      const violations = search.hasViolations
+        ? search.takeViolations().filter(({ property }) => !violated.has(property.name))
+        : []
+      const decisive = violations.find(({ property }) => isDecisive(property))
+      if (decisive !== undefined) {
+        findings.push(smallestViolation(shared, index, decisive, { mayLead: isDecisive, shouldStop }))
+        return resultOf('found')
+      }
+      if (violations.length > 0 && request.workPastLemma !== undefined)
+        lemma ??= { index, violation: violations[0]!, endsAt: shared.work + request.workPastLemma }
+      for (const { property, path } of violations) {
+        violated.add(property.name)
+        findings.push({ index, path })
+      }
+      if (shared.work - reportedAt < PROGRESS_WORK) continue
+      reportedAt = shared.work
+      onProgress?.(reportedAt)
+    }
+    if (lemma === undefined) return resultOf('spent')
+    const smallest = smallestViolation(shared, lemma.index, lemma.violation, { mayLead: () => true, shouldStop })
+    return { ...resultOf('found'), findings: [smallest] }
+  }
 }
 
 const workDue = ({ workAtNewSituation, workAtNewCoverage }: SharedSearch, { work }: FirstSearchRequest): number =>

@@ -4,7 +4,7 @@ export { CALL_WORK } from './configuration-search.js'
 export {
   type ConfirmedViolation,
   confirmedViolations,
+  FirstSearch,
   type FirstSearchRequest,
   type FirstSearchResult,
-  firstSearch,
 } from './first-search.js'

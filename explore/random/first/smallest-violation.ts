@@ -27,8 +27,8 @@ const SHRUNK_MAX = 4
 const SHORTER_STATES = { each: 1_000, all: 10_000 }
 
 interface LookOptions {
-  /** The properties whose violation a report would not lead with. */
-  readonly undecisive: readonly string[]
+  /** Whether a report would lead with a violation of the property. */
+  readonly mayLead: (property: AnyProperty) => boolean
   readonly shouldStop: () => boolean
 }
 
@@ -42,7 +42,7 @@ export function smallestViolation(
   shared: SharedSearch,
   index: number,
   { property, path }: ViolatingPath,
-  { undecisive, shouldStop }: LookOptions,
+  { mayLead, shouldStop }: LookOptions,
 ): FirstFinding {
   const search = shared.searchOf(index)
   const found = replayPath(search.system, path)
@@ -63,7 +63,7 @@ export function smallestViolation(
   // A report draws the shortest violation of any property that the run violates, so the search is for each of those.
   const { judge } = shared.searchOf(best.index)
   const drawable = shared.configurations[best.index]!.properties.filter(
-    (each) => !undecisive.includes(each.name) && judge.failsAt(best.run, each) !== undefined,
+    (each) => mayLead(each) && judge.failsAt(best.run, each) !== undefined,
   )
   const states = Math.min(SHORTER_STATES.each, Math.ceil(SHORTER_STATES.all / (others.length * drawable.length)))
   for (const other of others)

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { firstSearch } from '../../../explore/random/first/index.js'
+import { FirstSearch } from '../../../explore/random/first/index.js'
 import { isReachability, isSafety } from '../../../kernel/base/property-kinds/index.js'
 import { Run, System, vocabularyOf } from '../../../kernel/index.js'
 import { raft } from '../../../models/raft/index.js'
@@ -44,7 +44,7 @@ test('only a shipped model, in a named configuration, has covering runs', () => 
 test('they find a bug that the same work misses without them', () => {
   const suite = readCommits
   const search = (isCovered: boolean) =>
-    firstSearch(
+    new FirstSearch(
       configs.map((config) => ({
         protocol: suite.protocol,
         options: { config },
@@ -57,7 +57,7 @@ test('they find a bug that the same work misses without them', () => {
         ),
         coveringRuns: isCovered ? coveringRunsOf(shipped, config) : [],
       })),
-      { seed: 1, depth: 200, work: 50_000, undecisive: [] },
-    ).end
+      { seed: 1, depth: 200, work: 50_000, until: suite.properties.map(({ name }) => name) },
+    ).run().end
   expect([search(true), search(false)]).toEqual(['found', 'spent'])
 })

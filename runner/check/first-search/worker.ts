@@ -3,15 +3,15 @@ import type { Sampler } from '../../../explore/index.js'
 import {
   type ConfirmedViolation,
   confirmedViolations,
+  FirstSearch,
   type FirstSearchRequest,
   type FirstSearchResult,
-  firstSearch,
 } from '../../../explore/random/first/index.js'
 import type { PathStep } from '../../../explore/random/guided/index.js'
 import { changedBaseOf } from '../../loading/changed-base.js'
-import { freshCopyOf } from '../../loading/fresh-copy.js'
 import { loadWireTarget, type WireTarget } from '../../loading/wire-target.js'
 import type { JobContext } from '../../workers/executor.js'
+import { resumptionKeyOf } from '../../workers/resumption.js'
 import { coveringRunsOf } from './covering-runs.js'
 
 export interface FirstSearchJob {
@@ -19,6 +19,7 @@ export interface FirstSearchJob {
   /** They belong to one suite. The properties of each are the safety properties that should hold in it. */
   readonly configurations: readonly { readonly target: WireTarget; readonly isGeneral: boolean }[]
   readonly request: FirstSearchRequest
+  readonly pauseAt: number | undefined
 }
 
 export interface ConfirmFirstFindingJob {
@@ -33,8 +34,7 @@ declare module '../../workers/messages.js' {
     firstSearch: FirstSearchJob | ConfirmFirstFindingJob
   }
   interface Answers {
-    /** `null` if the copy of the model's files lacks the suite. */
-    firstSearch: FirstSearchResult | null
+    firstSearch: FirstSearchResult
     confirmFirstFinding: readonly ConfirmedViolation[]
   }
   interface ProgressByJob {
@@ -43,28 +43,31 @@ declare module '../../workers/messages.js' {
   }
 }
 
+/** A worker keeps this many paused searches. Any other starts again, which changes only its cost. */
+const PAUSED_MAX = 8
+
+/** `paused` has the searches that this worker can resume. */
 export async function answerFirstSearch(
-  { configurations, request }: FirstSearchJob,
+  job: FirstSearchJob,
   { shouldStop, onProgress }: JobContext,
-): Promise<FirstSearchResult | null> {
-  const models = []
-  for (const { target } of configurations) models.push(await loadWireTarget(target))
-  // Code that collects values in a closure is impure, but the direct runs notice that only while it still meets new
-  // values. This search comes before them, so it must not show any value to the code that they will run.
-  const copy = await freshCopyOf(configurations[0]!.target.reference)
-  if (copy === undefined) return null
-  const base = changedBaseOf(models[0]!.suite)
-  const searched = models.map(({ options }, i) => {
-    const { target, isGeneral } = configurations[i]!
-    return {
-      protocol: copy.protocol,
-      options,
-      properties: copy.properties.filter(({ name }) => target.properties.includes(name)),
-      isGeneral,
-      coveringRuns: base && coveringRunsOf(base, target.config),
-    }
-  })
-  return firstSearch(searched, request, { shouldStop, onProgress })
+  paused: Map<string, FirstSearch>,
+): Promise<FirstSearchResult> {
+  const [key, { pauseAt }] = [resumptionKeyOf(job)!, job]
+  const search = (pauseAt === undefined && paused.get(key)) || (await startSearch(job))
+  paused.delete(key)
+  const result = search.run({ pauseAt, shouldStop, onProgress })
+  if (result.end === 'paused' && paused.size < PAUSED_MAX) paused.set(key, search)
+  return result
+}
+
+async function startSearch({ configurations, request }: FirstSearchJob): Promise<FirstSearch> {
+  const searched = []
+  for (const { target, isGeneral } of configurations) {
+    const { suite, ...model } = await loadWireTarget(target)
+    const base = changedBaseOf(suite)
+    searched.push({ ...model, isGeneral, coveringRuns: base && coveringRunsOf(base, target.config) })
+  }
+  return new FirstSearch(searched, request)
 }
 
 export function confirmFirstFinding(

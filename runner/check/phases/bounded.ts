@@ -16,7 +16,7 @@ import { searchErrorOf } from '../../counterexamples/assertions.js'
 import { warn } from '../../platform/environment.js'
 import { awaitJob, SHRINK_GRACE } from '../../workers/deadline.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
-import { breaksContract } from '../goal.js'
+import { breaksContract, decisiveAmong } from '../goal.js'
 import { isSearchedOut } from '../proof.js'
 import { searchesAssertions } from './runs.js'
 import { unshrunkFindings } from './shrink.js'
@@ -48,8 +48,8 @@ export const searchWithinLimit: CheckPhase = {
     if (open.every((property) => isSearchedOut(ledger, property) || isJudged(property.name))) return
     const extendedStates = extendedStatesOf(state)
     state.announce(`search of up to ${count(extendedStates ?? states, 'state')}`)
-    const pastLemmas = target.caughtBy === null && state.plan.goal.stopsAt !== 'violation'
-    const options = { states, ...(extendedStates && { extendedStates }), restrictionStates, skipsSymbolic, pastLemmas }
+    const until = decisiveAmong(state.plan.goal, target)
+    const options = { states, ...(extendedStates && { extendedStates }), restrictionStates, skipsSymbolic, until }
     const job = pool.run({ type: 'bounded', target: { ...wire, properties }, ...options })
     const result = await awaitJob(pool, job, stop, SHRINK_GRACE)
     if ('lost' in result) {

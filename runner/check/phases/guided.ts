@@ -12,7 +12,7 @@ import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { modelKind } from '../../../kernel/index.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
 import { isBeyondQuick } from '../early-answer.js'
-import { isDecisive, needsVerdict } from '../goal.js'
+import { decisiveAmong, needsVerdict } from '../goal.js'
 import { GuidedProgress } from '../guided/progress.js'
 import type { GuidedOutput } from '../guided/result.js'
 import { GuidedSearches } from '../guided/searches.js'
@@ -58,10 +58,8 @@ function goalsOf(state: CheckState): { open: string[]; until: string[] } {
   const { target, ledger, evidence, plan } = state
   const { caughtBy } = target
   const properties = state.verdicts(target.properties)
-  const decisive = properties.filter((each) =>
-    caughtBy === null ? isDecisive(plan.goal, each) && !isReachability(each) : each.name === caughtBy,
-  )
-  if (decisive.some(({ name }) => ledger.hasWitness(name))) return { open: [], until: [] }
+  const until = decisiveAmong(plan.goal, target)
+  if (until.some((name) => ledger.hasWitness(name))) return { open: [], until: [] }
   const isSearched = evidence.searched?.requested.isComplete === true
   const open = properties
     .filter(({ name }) => needsVerdict(plan.goal, target, name) && !ledger.hasWitness(name))
@@ -76,5 +74,5 @@ function goalsOf(state: CheckState): { open: string[]; until: string[] } {
     plan.followsFirstSearch && plan.quick !== undefined && !plan.guided?.isRequested && !isBeyondQuick(state)
   if (isCovered && open.every((each) => each.expected === 'holds' && !isReachability(each)))
     return { open: [], until: [] }
-  return { open: open.map(({ name }) => name), until: decisive.map(({ name }) => name) }
+  return { open: open.map(({ name }) => name), until }
 }

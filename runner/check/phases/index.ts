@@ -20,7 +20,6 @@ import { compareInherited } from './inherited.js'
 import { sampleLiveness } from './lassos.js'
 import { sampleLateRuns } from './late-runs.js'
 import { deepenLiveness, searchLiveness } from './liveness.js'
-import { lookPastLemma } from './past-lemma.js'
 import { shortenExtraRound } from './quick.js'
 import { reportViolations } from './report.js'
 import { finishRunsAfterError, sampleRuns } from './runs.js'
@@ -47,7 +46,7 @@ export interface CheckPhases {
 /** `isShrunk` selects the properties whose findings are shrunk. */
 export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhases {
   const shrink = shrinkFindings(isShrunk)
-  const show = [lookPastLemma, shrink, reportViolations]
+  const show = [shrink, reportViolations]
   return {
     opening: [
       startDirectRuns,
@@ -62,7 +61,6 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
     round: [
       sampleRuns,
       addStoredViolations,
-      lookPastLemma,
       besideBoundedSearch(shrink),
       reportViolations,
       shortenExtraRound,

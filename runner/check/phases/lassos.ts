@@ -19,11 +19,10 @@ import { modelKind } from '../../../kernel/index.js'
 import { expected } from '../../loading/targets.js'
 import { awaitJob } from '../../workers/deadline.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
-import { breaksContract, isDecisive, needsVerdict } from '../goal.js'
+import { decisiveAmong, needsVerdict } from '../goal.js'
 import { GuidedProgress } from '../guided/progress.js'
 import type { GuidedOutput } from '../guided/result.js'
 import { GuidedSearches } from '../guided/searches.js'
-import { isCaught } from '../target-outcome.js'
 import { guidedMemoryOf, recordGuided } from './guided.js'
 import { phaseMemory } from './memory.js'
 import { stuckRunsOf } from './runs.js'
@@ -126,9 +125,7 @@ async function guideLiveness(state: CheckState): Promise<void> {
   const timed = output?.end === 'time' ? { ...round.guided, fuzzMs: undefined } : round.guided
   const steps = Math.ceil(timed.steps * (timed.isRequested ? 1 : (round.guidedLivenessShare ?? 1)))
   const plan = { ...timed, steps, furtherSteps: 0 }
-  const until = state
-    .verdicts()
-    .flatMap((each) => (open.includes(each.name) && isDecisive(round.goal, each) ? each.name : []))
+  const until = decisiveAmong(round.goal, target, target.notSampled).filter((name) => open.includes(name))
   const progress = memoryOf(state).guided
   const searches = new GuidedSearches(state, { ...state.wire, properties: open }, { open, until }, plan, progress)
   recordGuided(state, withEarlierWork(await searches.run(), output && { ...output, ...safety.totals }))
@@ -141,11 +138,8 @@ function unfinishedLiveness({ target, round, ledger, evidence }: CheckState): st
   return (evidence.unfinishedLiveness ?? []).filter((name) => !ledger.hasWitness(name) && isWanted(name))
 }
 
-function openLiveness(state: CheckState): string[] {
-  const properties = state.verdicts()
-  const isOver = state.isAnswered || isCaught({ target: state.target, properties }) || breaksContract(properties)
-  return isOver || state.inputs.stop.reason() !== undefined ? [] : unfinishedLiveness(state)
-}
+const openLiveness = (state: CheckState): string[] =>
+  state.isDecided || state.inputs.stop.reason() !== undefined ? [] : unfinishedLiveness(state)
 
 /**
  * Adds up the work of two guided searches. Their cells (the classes of states that they reached) are not added, since

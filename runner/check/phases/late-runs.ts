@@ -14,9 +14,7 @@ import { modelKind } from '../../../kernel/index.js'
 import { consumeBatches } from '../../workers/deadline.js'
 import { budgetPerRun } from '../budgets.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
-import { breaksContract } from '../goal.js'
 import { isSafetySettled } from '../proof.js'
-import { isCaught } from '../target-outcome.js'
 import { phaseMemory } from './memory.js'
 import { BATCH_FINISH_MS, BATCH_RUNS, type BatchAttempt, runBatch, stuckRunsOf } from './runs.js'
 
@@ -36,7 +34,7 @@ export const sampleLateRuns: CheckPhase = {
     const total = Math.floor(runs.runs / BATCH_RUNS) * LATE_RUNS_PER_BATCH
     const memory = memoryOf(state)
     const due = total - memory.runs
-    if (due === 0 || isDecided(state) || isSafetySettled(state.assessment())) return
+    if (due === 0 || state.isDecided || isSafetySettled(state.assessment())) return
     const { seed, depth, window } = round
     const open = target.properties.map(({ name }) => name).filter((name) => !ledger.hasWitness(name))
     const begin = (start: number) => {
@@ -48,16 +46,11 @@ export const sampleLateRuns: CheckPhase = {
       if (value !== undefined) record(state, value)
       if (error !== undefined)
         ledger.add(errorFact(error, { source: 'run', origin: { run: start + (value?.runs ?? 0) } }))
-      return error !== undefined || isDecided(state)
+      return error !== undefined || state.isDecided
     }
     const start = FIRST_LATE_RUN + Math.ceil(round.start / BATCH_RUNS) * LATE_RUNS_PER_BATCH + memory.runs
     await consumeBatches({ start, runs: due, window, begin, take, finishMs: BATCH_FINISH_MS }, inputs.stop)
   },
-}
-
-function isDecided(state: CheckState): boolean {
-  const properties = state.verdicts()
-  return state.isAnswered || breaksContract(properties) || isCaught({ target: state.target, properties })
 }
 
 function record(state: CheckState, batch: BatchResult): void {

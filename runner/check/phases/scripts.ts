@@ -17,7 +17,7 @@ import { declaredHorizonOf } from '../../loading/declared-horizon.js'
 import { applicableScripts } from '../../loading/targets.js'
 import { continueInPool, followInPool, type ScriptContext, type ScriptPlan } from '../../scripts/index.js'
 import type { SharedPhase, SharedState } from '../check-state.js'
-import { breaksContract, isDecisive } from '../goal.js'
+import { breaksContract, decisiveAmong } from '../goal.js'
 import { phaseMemory } from './memory.js'
 
 /** `steps` is the budget of the last search from each script. It is undefined before the scripts are followed. */
@@ -80,8 +80,7 @@ async function searchOn(state: SharedState, script: AnyScript, steps: number): P
   state.announce(`search from the script '${name}'`)
   // The search goes on after a violation, unless `--bail` is given. The script's author may be looking for another one
   // than the first that is found.
-  const decisive = state.verdicts().flatMap((each) => (isDecisive(plan.goal, each) ? each.name : []))
-  const until = plan.goal.stopsAt === 'violation' ? decisive : []
+  const until = plan.goal.stopsAt === 'violation' ? decisiveAmong(plan.goal, state.target) : []
   const request = { path, seed: plan.seed, depth: plan.depth, steps: verdict?.verdict === 'valid' ? steps : 0, until }
   await continueInPool(contextOf(state), open, request, timeOfScript(script), (findings) => {
     for (const { property, path, trace, threw } of findings) {

@@ -12,12 +12,11 @@ import { type LedgerFact, runPhases } from '../../../explore/verdicts/ledger/ind
 import { isLiveness } from '../../../kernel/base/property-kinds/index.js'
 import { ASSERTIONS_HOLD } from '../../../properties/internal.js'
 import { type CheckPhase, CheckState, type SharedState } from '../check-state.js'
-import { breaksContract } from '../goal.js'
 import { isSafetySettled } from '../proof.js'
 import type { SamplingPlan } from '../sampling-plan.js'
 import { mayDependOnStream } from '../streams/facts.js'
 import { streamPlans } from '../streams/plan.js'
-import { allProperties, isCaught } from '../target-outcome.js'
+import { allProperties } from '../target-outcome.js'
 import { traceFailedAssertion } from './assertion.js'
 import { searchWithinLimit } from './bounded.js'
 import { sampleLiveness } from './lassos.js'
@@ -39,11 +38,8 @@ export function needsStreams(state: SharedState): boolean {
   return mayDependOnStream(reports) && !isDecided(state)
 }
 
-function isDecided(state: SharedState): boolean {
-  const properties = state.verdicts()
-  const isOver = state.isAnswered || state.ledger.error !== undefined || state.ledger.hasWitness(ASSERTIONS_HOLD)
-  return isOver || breaksContract(properties) || isCaught({ target: state.target, properties })
-}
+const isDecided = (state: SharedState): boolean =>
+  state.isDecided || state.ledger.error !== undefined || state.ledger.hasWitness(ASSERTIONS_HOLD)
 
 /** `plan` has the limits of a whole check. The streams are tried in their order, up to the first that decides the target. */
 export async function checkStreams(state: SharedState, plan: SamplingPlan): Promise<void> {

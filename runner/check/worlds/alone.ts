@@ -6,7 +6,8 @@ import { traceSaver } from '../../counterexamples/save-traces.js'
 import type { WorkerPool } from '../../workers/pool.js'
 import type { Stop } from '../../workers/stop.js'
 import { withinLimit } from '../../workers/within-limit.js'
-import { worldCheckOf } from '../check-targets.js'
+import { BEYOND } from '../beyond/policy.js'
+import { worldContextOf } from '../check-targets.js'
 import type { CheckFlags } from '../options.js'
 import { safetyPhases } from '../phases/index.js'
 import { checkPlan } from '../plan.js'
@@ -14,7 +15,7 @@ import type { PlannedTarget } from '../planned-targets.js'
 import { TargetCheck } from '../target-check.js'
 import type { RaisedBoundsOutcome, TargetOutcome, WorldsOutcome } from '../target-outcome.js'
 import type { WorldContext } from './findings.js'
-import { hasRaisedBounds, type WorldsPlan } from './plan.js'
+import type { WorldsPlan } from './plan.js'
 import { BoundsSearch } from './raised-search.js'
 import { RaisableBounds } from './raised-target.js'
 import { WorldSearch } from './search.js'
@@ -29,11 +30,6 @@ export interface SearchedWorlds {
   readonly failedWorld?: TargetOutcome | undefined
 }
 
-const contextOf = (pool: WorkerPool, stop: Stop): WorldContext => ({
-  ...{ pool, stop },
-  checkWorld: worldCheckOf(pool, stop, () => ({ hasAdvice: () => true, hasCode: () => true })),
-})
-
 /** `named` are the configurations whose bounds are raised. */
 export async function searchWorlds(
   pool: WorkerPool,
@@ -43,11 +39,11 @@ export async function searchWorlds(
   usesDatabase = false,
 ): Promise<SearchedWorlds> {
   if (plan === undefined) return {}
-  const context = contextOf(pool, stop)
+  const context = worldContextOf({ pool, stop })
   const configs = plan.suites.find(([first]) => first!.suite === suite)
   const worlds = configs && new WorldSearch(configs, plan, context)
-  if (usesDatabase) await worlds?.take('saved', [])
-  await worlds?.take('rest', [])
+  if (usesDatabase) await worlds?.take('saved')
+  await worlds?.take('second round')
   if (worlds?.findings.failure !== undefined) return { failedWorld: worlds.findings.failure }
   const { raisedBounds, findings } = await searchBounds(suite, named, plan, context)
   const failedWorld = findings?.failure ?? worlds?.findings.result ?? findings?.result
@@ -57,20 +53,15 @@ export async function searchWorlds(
 /** The first round of each configuration shows which bounds it draws on, and whether it is small enough for a search. */
 async function searchBounds(suite: Suite, named: readonly PlannedTarget[], worlds: WorldsPlan, context: WorldContext) {
   const { pool, stop } = context
-  const configs = named.filter(
-    ({ target }) =>
-      target.suite === suite && hasRaisedBounds(target) && Object.keys(new RaisableBounds(target).declared).length > 0,
-  )
+  const configs = named
+    .filter(({ target }) => target.suite === suite && BEYOND.raisedBounds.appliesTo(target))
+    .filter(({ target }) => Object.keys(new RaisableBounds(target).declared).length > 0)
   if (configs.length === 0 || suite.worlds === false) return {}
-  const rounds = configs.map(({ target, plan }) =>
-    new TargetCheck(
-      { pool, target, plan, stop },
-      safetyPhases(() => false),
-    ).nextRound(),
-  )
+  const phases = safetyPhases(() => false)
+  const rounds = configs.map(({ target, plan }) => new TargetCheck({ pool, target, plan, stop }, phases).nextRound())
   const outcomes = (await Promise.all(rounds)).map(({ outcome }) => outcome)
   const search = new BoundsSearch(configs, worlds, context)
-  await search.take('last', outcomes)
+  await search.take('last round', outcomes)
   return { raisedBounds: outcomes.flatMap((each) => search.addTo(each).raisedBounds ?? []), findings: search.findings }
 }
 

@@ -5,34 +5,25 @@
 import { ModelError } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { Target } from '../../loading/targets.js'
-import type { WorkerPool } from '../../workers/pool.js'
-import type { Stop } from '../../workers/stop.js'
+import type { JobRunner } from '../../workers/deadline.js'
+import type { Policy, Turn } from '../beyond/policy.js'
 import { breaksContract, hasUnexpectedViolation } from '../goal.js'
 import type { SamplingPlan } from '../sampling-plan.js'
 import type { TargetOutcome } from '../target-outcome.js'
 
-/**
- * The saved failures come before all rounds, `first` follows the first round, `rest` the second, and `last` the end of all. The
- * searches are cheap beside the later rounds, which a time limit may never finish.
- */
-export type WorldTurn = 'saved' | 'first' | 'rest' | 'last'
-
-/** The ordinary check of one world. With `usesDatabase`, it replays that world's saved failures. */
-export type WorldCheck = (target: Target, plan: SamplingPlan, usesDatabase: boolean) => Promise<TargetOutcome>
-
-export interface WorldContext {
-  readonly pool: WorkerPool
-  readonly stop: Stop
-  readonly checkWorld: WorldCheck
+export interface WorldContext extends JobRunner {
+  /** The ordinary check of one world. With `usesDatabase`, it replays that world's saved failures. */
+  readonly checkWorld: (target: Target, plan: SamplingPlan, usesDatabase: boolean) => Promise<TargetOutcome>
 }
 
 /** A search of one suite beyond its named configurations. */
 export interface FurtherSearch {
+  readonly policy: Policy
   /** The suite's first configuration in the check. */
   readonly lead: Target
   readonly findings: WorldFindings
   /** `outcomes` are those of the suite's configurations so far. */
-  take(turn: WorldTurn, outcomes: readonly TargetOutcome[]): Promise<void>
+  take(turn: Turn, outcomes: readonly TargetOutcome[]): Promise<void>
   /** Adds what the search did to the outcome of a configuration that reports it. Any other is returned as it is. */
   addTo(outcome: TargetOutcome): TargetOutcome
 }
@@ -43,7 +34,20 @@ const hasFailed = ({ properties, error }: TargetOutcome): boolean =>
 /** A property that lists configurations by name is `unknown` if it is violated in one that has no name. */
 export const isUnlisted = ({ cause }: TargetOutcome['properties'][number]): boolean => cause === 'unlisted'
 
-export const hasFinding = (outcome: TargetOutcome): boolean => hasFailed(outcome) || outcome.properties.some(isUnlisted)
+const hasFinding = (outcome: TargetOutcome): boolean => hasFailed(outcome) || outcome.properties.some(isUnlisted)
+
+/**
+ * Has the ordinary check repeat a failure, and returns `undefined` if it finds nothing. A stop must not turn a failure into a pass, so
+ * a check that it interrupted stands, with the verdict `unknown`.
+ */
+export async function confirmFailure(
+  { checkWorld, stop }: WorldContext,
+  target: Target,
+  plan: SamplingPlan,
+): Promise<TargetOutcome | undefined> {
+  const checked = await checkWorld(target, plan, false)
+  return hasFinding(checked) || stop.reason() !== undefined ? checked : undefined
+}
 
 export class WorldFindings {
   /** The check that fails the suite. */
@@ -51,9 +55,14 @@ export class WorldFindings {
   /** The first check whose failure the shipped base has too. It changes no verdict. */
   advice: TargetOutcome | undefined
   #undecided: TargetOutcome | undefined
+  /** The replays of saved failures that have found nothing, each with the configuration that reports it. */
+  readonly #replays: { readonly config: Target; readonly outcome: TargetOutcome }[] = []
 
   /** `open` are the properties that are still judged. */
-  constructor(public open: readonly AnyProperty[]) {}
+  constructor(
+    private readonly policy: Policy,
+    public open: readonly AnyProperty[],
+  ) {}
 
   /** The further target of the check, if there is one. A failure says more than a violation that is `unknown`. */
   get result(): TargetOutcome | undefined {
@@ -63,8 +72,7 @@ export class WorldFindings {
   /** Takes a check that has a finding, or that a stop interrupted before it could confirm one. */
   add(outcome: TargetOutcome): void {
     const { world, target, properties, error } = outcome
-    // Shrinking may end in a named configuration, where any model must keep its promises.
-    if (world?.isSharedByBase && target.isWorld) {
+    if (!this.policy.counts({ target, isSharedByBase: world?.isSharedByBase })) {
       if (hasFinding(outcome)) this.advice ??= outcome
     } else if (hasFinding(outcome) && !hasFailed(outcome)) this.#undecided ??= outcome
     else {
@@ -73,6 +81,18 @@ export class WorldFindings {
       if (error !== undefined || breaksContract(properties)) this.open = []
       else this.dropLemmas()
     }
+  }
+
+  addReplay(config: Target, outcome: TargetOutcome): void {
+    if (!hasFinding(outcome)) this.#replays.push({ config, outcome })
+    // A violation of the contract takes the place of one of a lemma, and of no other.
+    else if (this.open.length > 0) this.add(outcome)
+  }
+
+  /** Adds the saved failures that were not reproduced to the outcome of the configuration that reports them. */
+  withSaved(named: TargetOutcome): TargetOutcome {
+    const saved = this.#replays.flatMap(({ config, outcome }) => (config === named.target && outcome.saved) || [])
+    return saved.length === 0 ? named : { ...named, saved: [...(named.saved ?? []), ...saved] }
   }
 
   close(properties: readonly AnyProperty[]): void {

@@ -10,13 +10,13 @@ import { ModelError } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { Target } from '../../loading/targets.js'
 import { wireTarget } from '../../loading/wire-target.js'
-import { awaitJob } from '../../workers/deadline.js'
+import { answerTo } from '../../workers/deadline.js'
 import { hasUnexpectedViolation } from '../goal.js'
 import { safetyPhases } from '../phases/index.js'
 import type { SamplingPlan } from '../sampling-plan.js'
 import { TargetCheck } from '../target-check.js'
 import type { TargetOutcome } from '../target-outcome.js'
-import { hasFinding, isUnlisted, type WorldContext } from './findings.js'
+import { confirmFailure, isUnlisted, type WorldContext } from './findings.js'
 import type { RaisableBounds } from './raised-target.js'
 import { shippedBaseOf } from './shipped-base.js'
 
@@ -83,12 +83,10 @@ export class RaisedProbe {
     { target: whole, property, path }: RaisedFailure,
     effort: RaisedEffort,
   ): Promise<TargetOutcome | undefined> {
-    const { stop, checkWorld } = this.context
     const target = property === undefined ? whole : { ...whole, properties: [property] }
     const limits = path === undefined ? { runs: effort.runs, searchStates: effort.states } : { start: path }
-    const checked = await checkWorld(target, this.#planOf(target, limits), false)
-    // A stop must not turn a failure into a pass, so the check that it interrupted stands, with the verdict `unknown`.
-    if (!hasFinding(checked) && stop.reason() === undefined) return undefined
+    const checked = await confirmFailure(this.context, target, this.#planOf(target, limits))
+    if (checked === undefined) return undefined
     const isSharedByBase = await this.#isSharedByBase(checked, property, path)
     return { ...checked, world: { ...this.#origin(path), ...(isSharedByBase && { isSharedByBase }) } }
   }
@@ -128,17 +126,14 @@ export class RaisedProbe {
   }
 
   async #isSharedByBase(
-    checked: TargetOutcome,
+    { target, counterexamples }: TargetOutcome,
     property: AnyProperty | undefined,
     path: number | undefined,
   ): Promise<boolean> {
-    const { pool, stop } = this.context
-    const { target, counterexamples } = checked
     if (shippedBaseOf(target.suite, property) === undefined) return false
     const trace = property && counterexamples.get(property.name)
     const failure = { ...this.#origin(path), path: path ?? 0, property: property?.name, trace }
-    const job = pool.run({ type: 'raisedBase', target: wireTarget(target, target.replacedBudgets), failure })
-    const result = await awaitJob(pool, job, stop)
-    return 'answer' in result && result.answer.isSharedByBase
+    const wire = wireTarget(target, target.replacedBudgets)
+    return (await answerTo(this.context, { type: 'raisedBase', target: wire, failure }))?.isSharedByBase === true
   }
 }

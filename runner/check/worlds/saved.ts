@@ -5,6 +5,7 @@
 import { resolve } from 'node:path'
 import { canonicalText, catchModelError, type Json, ModelError, toJson } from '../../../kernel/index.js'
 import { buildCluster } from '../../../kernel/system/index.js'
+import type { AnyProperty, Suite } from '../../../properties/index.js'
 import { boundLimitsOf, isWithinBounds, isWithinLimits } from '../../../properties/kinds/world-limits/index.js'
 import type { Target } from '../../loading/targets.js'
 import { type DatabaseEntry, modelFileOf, readEntries, retireEntry } from '../saved-failures/entries.js'
@@ -26,6 +27,16 @@ const entriesOf = ({ reference, protocol }: Target): DatabaseEntry[] =>
     const isOfFile = file !== null && resolve(file) === reference.file
     return isOfFile && trace.protocol === protocol.name && trace.variant === protocol.variant
   })
+
+/** Those of `properties` whose check shows a violation. A failed assertion is no property of the suite, and shows in the check of any. */
+export function propertiesShowing(
+  violated: string | undefined,
+  suite: Suite,
+  properties: readonly AnyProperty[],
+): AnyProperty[] {
+  const isListed = suite.properties.some(({ name }) => name === violated)
+  return properties.filter(({ name }) => !isListed || name === violated)
+}
 
 export function savedWorldsOf(lead: Target): SavedWorld[] {
   const { protocol, suite } = lead
@@ -54,9 +65,7 @@ export function savedRaisedTargetsOf(config: Target): Target[] {
   return entriesOf(config).flatMap((entry) => {
     const { origin, property } = entry.trace
     if (origin.raised === undefined || !isSameConfig(origin.raised.config, config.config)) return []
-    // A failed assertion is no property of the suite, and shows in the check of any.
-    const isListed = suite.properties.some(({ name }) => name === property.name)
-    const judged = properties.filter(({ name }) => !isListed || name === property.name)
+    const judged = propertiesShowing(property.name, suite, properties)
     const bounds = new RaisableBounds(config)
     const limits = boundLimitsOf(suite)
     const needed = Object.entries(origin.raised.bounds).filter(

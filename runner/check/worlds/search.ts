@@ -4,41 +4,41 @@
  * are counts, so the outcome is the same for any number of workers.
  */
 import type { WorldFailure, WorldResult, WorldSize } from '../../../explore/vary/index.js'
-import { isLiveness, isReachability } from '../../../kernel/base/property-kinds/index.js'
+import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, ModelError } from '../../../kernel/index.js'
 import { buildCluster } from '../../../kernel/system/index.js'
-import { type AnyProperty, propertiesFor } from '../../../properties/index.js'
-import { expectationIn, requiredOutcome } from '../../../properties/internal.js'
+import type { AnyProperty } from '../../../properties/index.js'
 import type { WithComparedSteps } from '../../change/compared-steps.js'
 import type { Target } from '../../loading/targets.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import { reportPhase } from '../../platform/activity/index.js'
-import { awaitJob, consumeBatches, SHRINK_GRACE } from '../../workers/deadline.js'
-import { hasUnexpectedViolation } from '../goal.js'
-import type { SavedFailure } from '../result.js'
+import { answerTo, consumeBatches, SHRINK_GRACE } from '../../workers/deadline.js'
+import { BEYOND, type Turn } from '../beyond/policy.js'
+import { PHASE_BUDGETS } from '../budgets.js'
+import { runDirectly } from '../direct-runs.js'
 import type { TargetOutcome, WorldsOutcome } from '../target-outcome.js'
-import { type FurtherSearch, hasFinding, type WorldContext, WorldFindings, type WorldTurn } from './findings.js'
+import { confirmFailure, type FurtherSearch, type WorldContext, WorldFindings } from './findings.js'
 import type { WorldsPlan } from './plan.js'
-import { savedWorldsOf } from './saved.js'
+import { propertiesShowing, savedWorldsOf } from './saved.js'
 import type { JobOnWorld, ShrunkFailure } from './worker.js'
 
 /** A saved failure that is not reproduced gets these runs, in case an edit has only moved the bug. */
 const SAVED_WORLD_RUNS = 50
-/** After a violated lemma, the further work that looks for a violation of the contract, as a share of the first turn's. */
-const PAST_LEMMA_SHARE = 0.5
 
-interface FoundFailure {
-  /** The job that found it. */
+interface FailedJob {
   readonly job: JobOnWorld
-  readonly failure: WorldFailure
+  readonly result: WorldResult & { readonly failure: WorldFailure }
 }
 
+/** Whether the turn precedes the direct runs, and so must use a copy of the model. */
+const isEarly = (turn: Turn): boolean => turn === 'pause' || turn === 'first search'
+
 export class WorldSearch implements FurtherSearch {
+  readonly policy = BEYOND.worlds
   /** The first named configuration, whose outcome reports the worlds. */
   readonly lead: Target
   readonly findings: WorldFindings
   readonly #checked: readonly AnyProperty[]
-  #saved: SavedFailure[] = []
   #interrupted: string | undefined
   #hasDiffered = false
   #next = 0
@@ -54,28 +54,25 @@ export class WorldSearch implements FurtherSearch {
     this.lead = configs[0]!
     // A property that no named configuration has was left out by `--property`, or has never been tried.
     const isChecked = (each: AnyProperty): boolean => configs.some(({ properties }) => properties.includes(each))
-    this.#checked = this.lead.suite.properties.filter(
-      (each) => isChecked(each) && !isReachability(each) && !isLiveness(each),
-    )
-    this.findings = new WorldFindings(this.#checked)
+    this.#checked = this.lead.suite.properties.filter((each) => isChecked(each) && !isReachability(each))
+    this.findings = new WorldFindings(this.policy, this.#checked)
   }
 
-  async take(turn: WorldTurn, outcomes: readonly TargetOutcome[]): Promise<void> {
+  async take(turn: Turn): Promise<void> {
     const { findings } = this
-    if (outcomes.some(({ properties }) => hasUnexpectedViolation(properties))) findings.dropLemmas()
     if (turn === 'saved') return this.#replaySaved()
-    if (turn === 'last') return
-    let limit = turn === 'first' ? this.plan.firstWork : this.plan.totalWork(this.configs.length)
-    let ofLemma: FoundFailure | undefined
+    let ofLemma: FailedJob | undefined
     while (findings.open.length > 0) {
-      const found = await this.#findFailure(limit)
+      const found = await this.#findFailure(turn)
       if (found === undefined) break
-      if (findings.open.some(({ name, lemma }) => lemma && name === found.failure.property)) {
-        // A violation of the contract would say more, so the search goes on for one before this is shrunk.
-        ofLemma = found
-        findings.dropLemmas()
-        limit = Math.max(limit, this.#work + PAST_LEMMA_SHARE * this.plan.firstWork)
-      } else await this.#examine(found)
+      const isLemma = findings.open.some(({ name, lemma }) => lemma && name === found.result.failure.property)
+      // The next turn finds this failure again. Until then, the rest of the first search may find one of the contract.
+      if ((isLemma && turn === 'pause') || (isEarly(turn) && (await this.#isDoubted(found)))) break
+      this.#accept(found.result)
+      // A violation of the contract would say more, so the search goes on for one before a lemma's is shrunk.
+      if (isLemma) ofLemma = found
+      const ofContract = isLemma ? await this.#searchPastLemma(found) : found
+      if (ofContract !== undefined) await this.#examine(ofContract)
     }
     if (ofLemma !== undefined && findings.failure === undefined) await this.#examine(ofLemma)
   }
@@ -89,13 +86,8 @@ export class WorldSearch implements FurtherSearch {
   }
 
   addTo(outcome: TargetOutcome): TargetOutcome {
-    if (outcome.target !== this.lead) return outcome
-    const worlds = this.outcome
-    return {
-      ...outcome,
-      ...(this.#saved.length > 0 && { saved: [...(outcome.saved ?? []), ...this.#saved] }),
-      ...(worlds && { worlds }),
-    }
+    const worlds = outcome.target === this.lead && this.outcome
+    return { ...this.findings.withSaved(outcome), ...(worlds && { worlds }) }
   }
 
   async #replaySaved(): Promise<void> {
@@ -105,82 +97,102 @@ export class WorldSearch implements FurtherSearch {
       if (target === undefined) continue
       const outcome = await this.context.checkWorld(target, { ...reproduction, runs: SAVED_WORLD_RUNS }, true)
       const world = { seed: reproduction.seed, path: undefined, depth: reproduction.depth, smallest }
-      if (!hasFinding(outcome)) this.#saved.push(...(outcome.saved ?? []))
-      // A violation of the contract takes the place of one of a lemma, and of no other.
-      else if (this.findings.open.length > 0) this.findings.add({ ...outcome, world })
+      this.findings.addReplay(this.lead, { ...outcome, world })
     }
   }
 
-  #jobAt(index: number): JobOnWorld {
+  #jobAt(index: number, turn: Turn): JobOnWorld {
     const { seed, reproduction } = this.plan
+    const copy = isEarly(turn) ? 'kept' : undefined
     return {
-      target: wireTarget({ ...this.lead, properties: this.findings.open }, undefined),
+      target: wireTarget({ ...this.lead, properties: this.findings.open, copy }, undefined),
       request: { seed, index, depth: reproduction.depth },
+      hasDiffered: this.#hasDiffered,
     }
   }
 
-  /** Checks further worlds until one fails, or the total work has reached `limit`. */
-  async #findFailure(limit: number): Promise<FoundFailure | undefined> {
+  /** Checks further worlds until one fails, or the work of the turn is spent. The one that fails is not yet accepted. */
+  async #findFailure(turn: Turn): Promise<FailedJob | undefined> {
+    const { inPause, byFirstRound, inAll } = this.policy.limitsAt(this.plan.runs, this.configs.length)
+    const limit = turn === 'pause' ? inPause : turn === 'second round' ? inAll : byFirstRound
     if (this.#work >= limit || this.#interrupted !== undefined) return undefined
     const { pool, stop } = this.context
-    let found: FoundFailure | undefined
+    let found: FailedJob | undefined
     const announce = (): void =>
       reportPhase({ name: `generated worlds of ${this.lead.name}`, done: Math.min(this.#work, limit), total: limit })
-    const take = ({ work, size, failure, comparedSteps }: WorldResult & WithComparedSteps): boolean => {
-      found = failure && { job: this.#jobAt(this.#next), failure }
-      this.#hasDiffered ||= Boolean(comparedSteps?.differing.length)
-      this.#next++
-      this.#work += work
-      if (size !== undefined) this.#countWorld(size)
+    const take = ({ failure, ...result }: WorldResult): boolean => {
+      if (failure === undefined) this.#accept(result)
+      else found = { job: this.#jobAt(this.#next, turn), result: { ...result, failure } }
       announce()
       return failure !== undefined || this.#work >= limit
     }
-    const begin = (index: number) => ({ count: 1, batch: pool.run({ type: 'world', ...this.#jobAt(index) }) })
+    const begin = (index: number) => ({ count: 1, batch: pool.run({ type: 'world', ...this.#jobAt(index, turn) }) })
     announce()
-    const batches = { start: this.#next, runs: Infinity, window: this.plan.window, begin, take }
-    this.#interrupted = await consumeBatches(batches, stop)
+    // A world that was begun ahead of need could occupy the worker that must resume the first search.
+    const window = turn === 'pause' ? 1 : this.plan.window
+    this.#interrupted = await consumeBatches({ start: this.#next, runs: Infinity, window, begin, take }, stop)
     return found
   }
 
-  #countWorld({ nodes, operations, faults }: WorldSize): void {
+  #accept({ work, size, comparedSteps }: WorldResult & WithComparedSteps): void {
+    this.#hasDiffered ||= Boolean(comparedSteps?.differing.length)
+    this.#next++
+    this.#work += work
+    if (size === undefined) return
     const largest = this.#largest
     this.#count++
     this.#largest = {
-      nodes: Math.max(largest.nodes, nodes),
-      operations: Math.max(largest.operations, operations),
-      faults: Math.max(largest.faults, faults),
+      nodes: Math.max(largest.nodes, size.nodes),
+      operations: Math.max(largest.operations, size.operations),
+      faults: Math.max(largest.faults, size.faults),
     }
   }
 
+  /**
+   * Whether direct runs in the failed world distrust the user's code. Confirming the failure would show that code the values of the
+   * world, after which the direct runs of the named configurations might take it for pure.
+   */
+  async #isDoubted({ result: { failure } }: FailedJob): Promise<boolean> {
+    const target = this.#targetIn(failure.config, undefined)
+    const report =
+      target && runDirectly(this.context, { ...target, copy: 'new' }, undefined, PHASE_BUDGETS.direct.quick)
+    // The check that confirms the failure meets an error too, and reports it.
+    return Boolean((await report?.catch(() => undefined))?.doubts.length)
+  }
+
+  /** Searches the world that has violated a lemma for a violation of the contract. No lemma is judged from then on. */
+  async #searchPastLemma({ job: earlier }: FailedJob): Promise<FailedJob | undefined> {
+    this.findings.dropLemmas()
+    const target = { ...earlier.target, properties: this.findings.open.map(({ name }) => name) }
+    const job = { ...earlier, target, request: { ...earlier.request, work: PHASE_BUDGETS.pastLemma.default } }
+    const result = await answerTo(this.context, { type: 'world', ...job })
+    return result?.failure && { job, result: { ...result, failure: result.failure } }
+  }
+
   /** Shrinks the world of a failure, and has the ordinary check confirm it. Its property is then not judged again. */
-  async #examine({ job, failure }: FoundFailure): Promise<void> {
-    const { pool, stop, checkWorld } = this.context
+  async #examine({ job, result: { failure } }: FailedJob): Promise<void> {
     reportPhase({ name: `shrinking a generated world of ${this.lead.name}` })
-    const result = await awaitJob(pool, pool.run({ type: 'shrinkWorld', ...job, failure }), stop, SHRINK_GRACE)
+    const shrunk = await answerTo(this.context, { type: 'shrinkWorld', ...job, failure }, SHRINK_GRACE)
     const unshrunk = { ...failure, smallest: failure.config as ShrunkFailure['smallest'], isSharedByBase: false }
-    const { config, seed, path, property, smallest, isSharedByBase } = 'answer' in result ? result.answer : unshrunk
+    const { config, seed, path, property, smallest, isSharedByBase } = shrunk ?? unshrunk
     const { reproduction } = this.plan
     const target = this.#targetIn(config, property)
-    const checked = target && (await checkWorld(target, { ...reproduction, seed, start: path }, false))
-    // A stop must not turn a failure into a pass, so the check that it interrupted stands, with the verdict `unknown`.
-    if (checked === undefined || (!hasFinding(checked) && stop.reason() === undefined)) return
+    const checked = target && (await confirmFailure(this.context, target, { ...reproduction, seed, start: path }))
+    if (checked === undefined) return
     this.findings.close(this.#checked.filter(({ name }) => (property ?? name) === name))
     const world = { seed, path, depth: reproduction.depth, smallest, ...(isSharedByBase && { isSharedByBase }) }
     this.findings.add({ ...checked, world })
   }
 
   /** Returns `undefined` if the model no longer has such a world, or the property need not hold there. */
-  #targetIn(config: string | object, property: string | undefined): Target | undefined {
+  #targetIn(config: string | object, violated: string | undefined): Target | undefined {
     const { reference, name, suite, protocol } = this.lead
     if (catchModelError(() => buildCluster(protocol, { config })) instanceof ModelError) return undefined
-    const promised = propertiesFor(suite, config).filter(
-      (each) => this.#checked.includes(each) && requiredOutcome(expectationIn(suite, each, config)) === 'holds',
+    const named = { reference, name, suite, protocol, config, properties: [], notSampled: [], caughtBy: null }
+    const target: Target = typeof config === 'string' ? named : { ...named, isWorld: true }
+    const properties = propertiesShowing(violated, suite, this.#checked).filter((property) =>
+      this.policy.counts({ target, property }),
     )
-    // A failed assertion is no property of the suite, and shows in the check of any.
-    const isListed = suite.properties.some((each) => each.name === property)
-    const properties = isListed ? promised.filter((each) => each.name === property) : promised
-    if (properties.length === 0) return undefined
-    const target = { reference, name, suite, protocol, config, properties, notSampled: [], caughtBy: null }
-    return typeof config === 'string' ? target : { ...target, isWorld: true }
+    return properties.length === 0 ? undefined : { ...target, properties }
   }
 }

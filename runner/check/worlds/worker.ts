@@ -22,6 +22,8 @@ export interface JobOnWorld {
   /** Its properties are those that may be judged. Its configuration is ignored. */
   readonly target: WireTarget
   readonly request: WorldRequest
+  /** Whether a step of an earlier world has differed from the base's, so that this one need not be compared. */
+  readonly hasDiffered?: boolean
 }
 
 export type WorldJob =

@@ -1,0 +1,85 @@
+/**
+ * The policy of the searches that go beyond the declared scope. Named configurations are small so that they can be searched, and a
+ * design must also hold at other sizes (`worlds`), after more retries (`raisedBounds`), and at later times (`deadlines`).
+ */
+import { isLiveness, isReachability } from '../../../kernel/base/property-kinds/index.js'
+import { catchModelError, modelKind } from '../../../kernel/index.js'
+import { type AnyProperty, propertiesFor, type Suite } from '../../../properties/index.js'
+import { expected, type Target } from '../../loading/targets.js'
+import { limitAt, PHASE_BUDGETS } from '../budgets.js'
+import { needsDirectRuns } from '../direct-runs.js'
+
+/**
+ * The moments at which the stage has a turn, in their order: before all searches, for the saved failures; while the first search
+ * pauses; and after the work that each of the others names. These searches are cheap beside the later rounds, which a time limit may
+ * never finish.
+ */
+export type Turn = 'saved' | 'pause' | 'first search' | 'first round' | 'second round' | 'last round'
+
+export interface Failure {
+  /** The configuration in which it occurs. */
+  readonly target: Target
+  /** Absent if the model threw, or if the property is known to count. */
+  readonly property?: AnyProperty
+  /** Whether the shipped base is known to have it too. */
+  readonly isSharedByBase?: boolean | undefined
+}
+
+export interface Policy {
+  /** Whether the configuration gets this search. */
+  appliesTo(target: Target): boolean
+  readonly turns: readonly Turn[]
+  /** What it may spend in a check of this many runs, on a suite with this many configurations. */
+  limitsAt(runs: number, configs: number): Readonly<Record<string, number>>
+  /** Whether the failure would fail the check. A search judges only the properties whose violation could. */
+  counts(failure: Failure): boolean
+}
+
+export const BEYOND = {
+  worlds: {
+    appliesTo: (target) => allowsWorlds(target.suite) && mayHaveBug(target),
+    turns: ['saved', 'pause', 'first search', 'first round', 'second round'],
+    limitsAt(runs, configs) {
+      const { firstWorlds, worlds } = PHASE_BUDGETS
+      // The check of a few configurations is short, and the worlds must not be most of it.
+      const usual = Math.min(worlds.default, worlds.quick * (1 + configs / 2))
+      return {
+        inPause: limitAt(runs, firstWorlds),
+        byFirstRound: limitAt(runs, { ...worlds, default: 0 }),
+        inAll: limitAt(runs, { ...worlds, default: usual }),
+      }
+    },
+    counts: countsUnlessBaseFails,
+  },
+  raisedBounds: {
+    // A plain machine has no bounds.
+    appliesTo: (target) => modelKind(target.protocol).hasNetwork && mayHaveBug(target),
+    turns: ['saved', 'second round', 'last round'],
+    limitsAt: (runs) => ({
+      nearRuns: limitAt(runs, PHASE_BUDGETS.nearBounds),
+      farRuns: limitAt(runs, PHASE_BUDGETS.raisedBounds),
+    }),
+    counts: countsUnlessBaseFails,
+  },
+} satisfies Record<string, Policy>
+
+/** A world is made from the declared fields. A long run of real code would cost too much. */
+export function allowsWorlds({ protocol, worlds }: Suite): boolean {
+  const { fields, runtime } = protocol.definition
+  return worlds !== false && fields !== undefined && modelKind(protocol).hasNetwork && runtime === undefined
+}
+
+/** A bug is expected only in a variant, even a shipped one, and in the user's own code. That of a planted bug is known. */
+export const mayHaveBug = (target: Target): boolean =>
+  target.caughtBy === null && (target.protocol.variant !== null || needsDirectRuns(target))
+
+function countsUnlessBaseFails({ target, property, isSharedByBase }: Failure): boolean {
+  // Shrinking may end in a named configuration, where any model must keep its promises.
+  if (isSharedByBase && target.isWorld) return false
+  if (property === undefined) return true
+  if (isReachability(property) || isLiveness(property)) return false
+  const isPromised = (): boolean =>
+    propertiesFor(target.suite, target.config).includes(property) && expected(target, property) === 'holds'
+  // A condition of the suite that throws was not written for such a configuration.
+  return catchModelError(isPromised) === true
+}

@@ -1,0 +1,49 @@
+/** Gives the generated worlds and the raised bounds of a check their turns, as `policy.ts` orders them. */
+import type { Suite } from '../../../properties/index.js'
+import { breaksContract, endsCheck, type Goal, hasUnexpectedViolation } from '../goal.js'
+import type { CheckPlan } from '../plan.js'
+import { configurationsBySuite, type PlannedTarget } from '../planned-targets.js'
+import type { TargetOutcome } from '../target-outcome.js'
+import type { FurtherSearch, WorldContext } from '../worlds/findings.js'
+import { BoundsSearch } from '../worlds/raised-search.js'
+import { WorldSearch } from '../worlds/search.js'
+import { BEYOND, type Turn } from './policy.js'
+
+export class BeyondScope {
+  readonly searches: readonly FurtherSearch[]
+  /** The suites whose first search pauses for worlds. That is of use only if a failure would end their check. */
+  readonly pausing: readonly Suite[]
+  readonly #goal: Goal
+
+  constructor({ worlds: plan, sampling }: CheckPlan, planned: readonly PlannedTarget[], context: WorldContext) {
+    const raisable = plan === undefined ? [] : planned.filter(({ target }) => BEYOND.raisedBounds.appliesTo(target))
+    const worlds = plan?.suites.map((configs) => new WorldSearch(configs, plan, context)) ?? []
+    const bounds = configurationsBySuite(raisable).map((configs) => new BoundsSearch(configs, plan!, context))
+    this.searches = [...worlds, ...bounds]
+    this.pausing = sampling.goal.stopsAt === 'limits' ? [] : worlds.map(({ lead }) => lead.suite)
+    this.#goal = sampling.goal
+  }
+
+  /**
+   * `named` are the outcomes of the check's own targets so far. Only a suite that would pass is searched, or one that violates nothing
+   * but lemmas. If `suites` are given, the others wait.
+   */
+  async take(turn: Turn, named: readonly TargetOutcome[], suites?: readonly Suite[]): Promise<void> {
+    for (const search of this.searches) {
+      const { policy, lead, findings } = search
+      if (!policy.turns.includes(turn) || suites?.includes(lead.suite) === false) continue
+      const all = [...named, ...this.searches.flatMap((each) => each.findings.failure ?? [])]
+      if (all.some(({ properties }) => endsCheck(this.#goal, properties))) return
+      const own = all.filter(({ target }) => target.suite === lead.suite && target.caughtBy === null)
+      if (own.some(({ properties, error }) => error !== undefined || breaksContract(properties))) continue
+      if (own.some(({ properties }) => hasUnexpectedViolation(properties))) findings.dropLemmas()
+      await search.take(turn, own)
+    }
+  }
+
+  /** Adds what the searches did to the outcomes of the check's own targets, and appends those that did not pass. */
+  addTo(named: readonly TargetOutcome[]): TargetOutcome[] {
+    const reported = named.map((outcome) => this.searches.reduce((each, search) => search.addTo(each), outcome))
+    return [...reported, ...this.searches.flatMap(({ findings }) => findings.result ?? [])]
+  }
+}
