@@ -1,0 +1,141 @@
+/** No failure in a generated world is lost on its way to the report, and no world costs more than it must. */
+import { Record } from 'immutable'
+import { describe, expect, test } from 'vitest'
+import { ScenarioSpace, WorldChecker, type WorldResult } from '../../explore/vary/index.js'
+import { isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
+import { protocolName, type ViewOf, vocabulary, vocabularyOf } from '../../kernel/index.js'
+import { twoPhaseCommit } from '../../models/two-phase-commit/index.js'
+import { always, propertiesOf, type Suite, suite } from '../../properties/index.js'
+import type { WithComparedSteps } from '../../runner/change/compared-steps.js'
+import { CHECK_OPTIONS, runCheck } from '../../runner/check/index.js'
+import { createModelPool } from '../../runner/model-worker/index.js'
+import { withDefaults } from '../../runner/options/index.js'
+import { withEnvironment } from '../../runner/platform/index.js'
+import type { JobInterceptor } from '../../runner/workers/pool.js'
+
+const { role, next, choose, complete, protocol, variant } = vocabulary<{
+  role: 'counter'
+  message: never
+  operation: { f: 'add' }
+  config: { requests: number }
+}>()
+const Counter = Record({ total: 0, misses: 0 })
+
+const counting = protocol({
+  name: 'counting',
+  roles: {
+    counter: role({
+      init: () => Counter(),
+      invoke: {
+        add(state, { id }) {
+          const added = state.set('total', state.total + 1)
+          const hit = next(added, complete(id))
+          const miss = next(added.set('misses', state.misses + 1), complete(id))
+          return state.total < 3 ? choose({ first: hit, second: hit, third: hit, miss }) : hit
+        },
+      },
+    }),
+  },
+  cluster: () => ({ counter: 1 }),
+  configs: { default: { requests: 2 } },
+  fields: { requests: { about: 'the number of requests', least: 1 } },
+  workload: ({ requests }) => [Array.from({ length: requests }, () => ({ f: 'add' as const }))],
+})
+type View = ViewOf<typeof counting>
+
+const staysSmall = (options = {}) => always<View>('stays small', ({ nodes }) => nodes.counter[0]!.total < 3, options)
+const missesFewerThan = (limit: number) =>
+  always<View>('seldom misses', ({ nodes }) => nodes.counter[0]!.misses < limit)
+
+async function checkWith(checked: unknown, interceptor?: JobInterceptor, signal?: AbortSignal) {
+  const inMemory = { suite: checked as Suite, file: null }
+  const flags = withDefaults(CHECK_OPTIONS, { database: false, quick: true, runs: 20, workers: 1 })
+  const { outcomes, summary } = await withEnvironment({ inProcess: true, inMemory, ...(signal && { signal }) }, () =>
+    createModelPool(1).use((pool) => {
+      if (interceptor) pool.intercept(interceptor)
+      return runCheck([protocolName(inMemory.suite.protocol)], flags, pool)
+    }),
+  )
+  const [named, world] = outcomes
+  return { status: summary.status, named: named!, world, violated: [...(world?.counterexamples.keys() ?? [])] }
+}
+
+test('a stop before the failure of a world is confirmed leaves no pass', async () => {
+  const interruption = new AbortController()
+  const stopAtShrinking: JobInterceptor = async (job, execute) => {
+    const answer = await execute()
+    if (job.type === 'shrinkWorld') interruption.abort()
+    return answer
+  }
+  const { status, named, world } = await checkWith(
+    suite(counting, [staysSmall()]),
+    stopAtShrinking,
+    interruption.signal,
+  )
+  expect([named.verdict, world?.verdict]).toEqual(['valid', 'unknown'])
+  expect(status).not.toBe('passed')
+})
+
+describe('a lemma that only a world violates', () => {
+  test('fails the check', async () => {
+    const { status, violated } = await checkWith(suite(counting, [staysSmall({ lemma: true }), missesFewerThan(4)]))
+    expect([status, violated]).toEqual(['failed', ['stays small']])
+  })
+
+  test('gives way to a rare violation of the contract in that very world', async () => {
+    const failing: number[] = []
+    const hideOtherWorlds: JobInterceptor = async (job, execute) => {
+      const answer = await execute()
+      if (job.type !== 'world') return answer
+      const { failure, ...passed } = answer as WorldResult
+      if (failure === undefined || job.request.index !== (failing[0] ?? job.request.index)) return passed
+      failing.push(job.request.index)
+      return answer
+    }
+    const checked = suite(counting, [staysSmall({ lemma: true }), missesFewerThan(3)])
+    expect((await checkWith(checked, hideOtherWorlds)).violated).toEqual(['seldom misses'])
+    expect(failing).toHaveLength(2)
+  })
+})
+
+test('worlds are compared with the base only up to the first that differs', async () => {
+  const capped = variant(counting, 'capped', (original) => ({
+    counter: {
+      invoke: {
+        add: (state, operation, context) =>
+          state.total < 3
+            ? original.counter.invoke.add(state, operation, context)
+            : next(state, complete(operation.id)),
+      },
+    },
+  }))
+  const differences: (number | undefined)[] = []
+  const { named } = await checkWith(suite(capped, [missesFewerThan(4)]), async (job, execute) => {
+    const answer = await execute()
+    if (job.type === 'world') differences.push((answer as WithComparedSteps).comparedSteps?.differing.length)
+    return answer
+  })
+  expect(named.worlds).toMatchObject({ hasDiffered: true })
+  expect(new Set(differences.slice(differences.indexOf(1) + 1))).toEqual(new Set([undefined]))
+})
+
+test('a world fails if its protocol can never finish', () => {
+  const commits = vocabularyOf(twoPhaseCommit)
+  // From the fourth participant on, each ignores the decision, and so asks for it for ever.
+  const deaf = commits.variant(twoPhaseCommit, 'deaf', (original) => ({
+    participant: {
+      receive: {
+        decide: (state, message, context) =>
+          context.nodes.participant.indexOf(context.self) < 3
+            ? original.participant.receive.decide(state, message, context)
+            : commits.next(state),
+      },
+    },
+  }))
+  const checked = suite(deaf, propertiesOf(twoPhaseCommit)) as unknown as Suite
+  const awaited = checked.properties.filter(isQuiescenceProperty)
+  const checker = new WorldChecker(new ScenarioSpace(checked, checked.protocol, awaited))
+  const hasStall = (index: number): boolean =>
+    checker.check({ seed: 1, index, depth: 1_000 }).failure?.property !== undefined
+  expect(Array.from({ length: 40 }, (_, index) => index).some(hasStall)).toBe(true)
+})
