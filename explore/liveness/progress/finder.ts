@@ -7,7 +7,7 @@ import type { AnyProperty } from '../../../properties/index.js'
 import type { Judge } from '../../judging/judge.js'
 import { ContinuationExplorer } from './explorer.js'
 import { isWaitingForTime, progressGoal, terminationGoal } from './goal.js'
-import { ProgressProbe } from './probe.js'
+import { type ProbeEffort, ProgressProbe } from './probe.js'
 import { continueStall, isProvedStall, listedStall } from './stall.js'
 
 /** A reachable state, in which a liveness property must be pending, and a way to build a run that leads to it. */
@@ -56,6 +56,21 @@ export function findStalls<Candidate extends StallCandidate>(
   return stalls
 }
 
+/**
+ * Returns the `finally` properties for which the protocol provably cannot finish after the run. A full probe is by far the costliest
+ * part of that proof, above all in a storm of messages, which never yields one. So it comes last.
+ */
+export function provedStalls(run: Run, properties: readonly AnyProperty[], judge: Judge): AnyProperty[] {
+  const candidates = [{ state: run.last, run: () => run }]
+  const suspects = groupByIgnoredTimers(judge, properties)
+    .filter((group) => !filterStalled(judge, group, candidates, false, 'quick').next().done)
+    .flat()
+    // The proof needs one listed workload, and only a probe can choose that from an open one.
+    .filter((each) => run.system.cluster.isOpen || isProvedStall(continueStall(run, each)))
+  const stalls = findStalls(judge, suspects, () => candidates)
+  return properties.filter(({ name }) => stalls.get(name)?.isProved)
+}
+
 /** The steps of the walk that clears a run of suspicion. */
 const CLEARING_STEPS = 1_024
 
@@ -98,10 +113,11 @@ function* filterStalled<Candidate extends StallCandidate>(
   properties: readonly AnyProperty[],
   candidates: Iterable<Candidate>,
   isComplete: boolean,
+  effort: ProbeEffort = 'full',
 ): Generator<{ readonly candidate: Candidate; readonly error: string | undefined }> {
   const workloads = isComplete ? 'all' : 'some'
-  const strict = new ProgressProbe(judge, progressGoal(properties), 'full', workloads)
-  const lenient = new ProgressProbe(judge, terminationGoal(properties), 'full', workloads)
+  const strict = new ProgressProbe(judge, progressGoal(properties), effort, workloads)
+  const lenient = new ProgressProbe(judge, terminationGoal(properties), effort, workloads)
   for (const candidate of candidates) {
     // A violation that lies beyond a limit on steps or states is left to a search that gets there, and finds the shortest.
     const probe = isComplete || isAtBound(judge, properties, candidate.state) ? strict : lenient

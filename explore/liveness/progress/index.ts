@@ -1,7 +1,7 @@
 /** Finds reachable states from which a protocol never finishes, or a liveness goal stays out of reach. */
 export { AnswerProbe, awaitsAnswer } from './answers.js'
 export { type CandidateList, ProgressChecker, type ProgressFinding } from './checker.js'
-export { findLikelyStall, findStalls } from './finder.js'
+export { findLikelyStall, findStalls, provedStalls } from './finder.js'
 export { quiescenceGoal } from './goal.js'
 export { CycleTables, LassoFinder } from './lasso-finder.js'
 export { isSameState } from './lasso-repair.js'

@@ -7,10 +7,10 @@
  */
 import { stepsOfWideWork } from '../../../kernel/base/index.js'
 import { isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
-import { type AnyProtocol, type Run, type State, System, type SystemOptions } from '../../../kernel/index.js'
+import { type AnyProtocol, type State, System, type SystemOptions } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { Judge } from '../../judging/judge.js'
-import { findStalls } from '../../liveness/progress/index.js'
+import { provedStalls } from '../../liveness/progress/index.js'
 import { type RandomSource, schedulerDefault } from '../../walks/schedulers/index.js'
 import type { Policy } from '../../walks/schedulers/scheduler.js'
 import { Corpus, type SavedState } from '../guided/corpus.js'
@@ -54,6 +54,13 @@ export interface RolloutOptions {
 
 /** A step is one unit of work, and a call of a handler whose result was not yet cached is this many more. */
 export const CALL_WORK = 3
+/** A step lists, copies and sorts the messages in flight. This many of them cost as much as the rest of the step. */
+const MESSAGES_PER_WORK = 128
+
+/** The work of a step from this state, without the call of its handler. It grows in a storm of messages, as the real cost does. */
+export const workOfStep = ({ at }: System, state: State): number =>
+  1 + Math.floor((state.length - at.network) / MESSAGES_PER_WORK)
+
 /** The length of a short rollout. It goes on for at least half as many steps after it last reached something new. */
 const ROLLOUT_STEPS = 16
 /** The share of the work in rollouts that go on to the end. `finally` needs quiescence, and a history needs its last operations. */
@@ -62,6 +69,8 @@ const LONG_ROLLOUT_SHARE = 0.25
 const BUDGET_EXPONENT = 4
 /** A probe costs several rollouts, and a stall usually shows in many runs, so only this many rollouts are probed. */
 const PROBES_MAX = 8
+/** Each state of a probe has a successor for every message in flight, so the probe counts once more for this many of them. */
+const MESSAGES_PER_PROBE = 24
 
 export class ConfigurationSearch {
   readonly system: System
@@ -80,6 +89,8 @@ export class ConfigurationSearch {
   /** The path of the current rollout, including the step that is being computed. */
   #path: Path
   #steps = 0
+  /** The work of the steps beyond their one unit each. */
+  #backlogWork = 0
   #longWork = 0
   #probes = 0
 
@@ -100,7 +111,7 @@ export class ConfigurationSearch {
 
   get work(): number {
     const { handlerCalls, wideWork } = this.system.reactions
-    return this.#steps + CALL_WORK * handlerCalls + stepsOfWideWork(wideWork)
+    return this.#steps + this.#backlogWork + CALL_WORK * handlerCalls + stepsOfWideWork(wideWork)
   }
 
   get steps(): number {
@@ -218,6 +229,7 @@ export class ConfigurationSearch {
     step.alternative = select(system.alternativeCount(before!, event))
     const saved = this.#save(system.successor(before!, event, step.alternative), depth + 1)
     const reaction = system.lastReaction
+    this.#backlogWork += workOfStep(system, before!) - 1
     this.#monitor.checkState(this.judge, saved.state!, step, ++this.#steps, { before: before!, event })
     const changed: number[] = []
     this.#features.moveTo(saved.state!, changed)
@@ -250,7 +262,7 @@ export class ConfigurationSearch {
     if (this.#probes >= PROBES_MAX || this.hasViolations) return
     const waiting = this.#open.filter((each) => isQuiescenceProperty(each) && !this.judge.isQuiescent(state!, each))
     if (waiting.length === 0) return
-    this.#probes++
+    this.#probes += 1 + Math.floor((state!.length - this.system.at.network) / MESSAGES_PER_PROBE)
     const steps = pathToArray(path)
     const stalled = provedStalls(replayPath(this.system, steps), waiting, this.judge)
     this.#violations.push(...stalled.map((property) => ({ property, path: steps })))
@@ -259,10 +271,4 @@ export class ConfigurationSearch {
   #save(state: State, depth: number): SavedState {
     return { state, path: this.#path, depth, budget: sumOfBudgets(this.system, state) }
   }
-}
-
-/** Returns the `finally` properties for which the protocol provably cannot finish after the run. */
-export function provedStalls(run: Run, properties: readonly AnyProperty[], judge: Judge): AnyProperty[] {
-  const stalls = findStalls(judge, properties, () => [{ state: run.last, run: () => run }])
-  return properties.filter(({ name }) => stalls.get(name)?.isProved)
 }

@@ -9,9 +9,10 @@ import { isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.
 import { catchModelError, ModelError } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { Judge } from '../../judging/judge.js'
+import { provedStalls } from '../../liveness/progress/index.js'
 import { seededSource } from '../../walks/seeded-source.js'
 import { type PathStep, replayPath } from '../guided/path.js'
-import { provedStalls, type SearchedConfiguration, type ViolatingPath } from './configuration-search.js'
+import type { SearchedConfiguration, ViolatingPath } from './configuration-search.js'
 import { type FirstFinding, SharedSearch } from './shared-search.js'
 import { smallestViolation } from './smallest-violation.js'
 
