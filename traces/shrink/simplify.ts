@@ -149,7 +149,11 @@ class ScenarioSearch {
       const failing = this.#systemFor(scenario)
       const failingRun = failing && this.#replayFailing(failing, labels)
       if (!failingRun) continue
-      this.best = { failing, ...shrinkRun(failingRun, failing.failsAt, { ...this.options, isQuick: true }) }
+      // A long run is shrunk again only once its scenario has settled, which `shrinkWithScenario` always does.
+      this.best =
+        failingRun.length > LONG_RUN_STEPS
+          ? { failing, run: failingRun, isMinimal: true }
+          : { failing, ...shrinkRun(failingRun, failing.failsAt, { ...this.options, isQuick: true }) }
       return this.best.isMinimal
     }
     return false
