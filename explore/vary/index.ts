@@ -11,11 +11,11 @@ export { diffConfig } from './config-patches.js'
 export type { ShrunkWorld, WorldFailure } from './shrink-world.js'
 export { type ScenarioPins, ScenarioSpace } from './space.js'
 export { type ScenarioSummary, summariseScenarios, type VariedProperty } from './tally.js'
+export { joinExtents, NO_WORLDS, type WorldExtent } from './world-extent.js'
 export {
   failsToo,
   type SharedFailure,
   WorldChecker,
   type WorldRequest,
   type WorldResult,
-  type WorldSize,
 } from './worlds.js'

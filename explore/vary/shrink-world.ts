@@ -1,10 +1,14 @@
 /**
  * Shrinks a failing world together with its run. A smaller world first follows the run, which is cheap, and otherwise gets a few
  * random runs. The result is the smallest world in which a numbered run fails, since a command can repeat that.
+ *
+ * Time shrinks in one step, to the horizon. The leaps of a run that needs them are shortened with its counterexample.
  */
+import { isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
 import type { Run } from '../../kernel/index.js'
 import { shrinkRun } from '../../traces/shrink/index.js'
 import type { FailingRun, NumberedFailure, WorldRuns } from './world-runs.js'
+import { scalesOfRun } from './world-time.js'
 
 type Config = Readonly<Record<string, unknown>>
 
@@ -38,7 +42,7 @@ interface ShrinkContext {
   smallerThan(config: Config): readonly Config[]
   abbreviate(config: Config): string | object
   /** Judges only the property that has failed. Returns `undefined` if that need not hold there, or the world is rejected. */
-  runsIn(config: string | object): WorldRuns | undefined
+  runsIn(config: string | object, scales: readonly number[]): WorldRuns | undefined
   shouldStop(): boolean
 }
 
@@ -54,6 +58,7 @@ const WORK = {
 export function shrinkWorld(start: Config, failure: WorldFailure, context: ShrinkContext): ShrunkWorld {
   const shrinker = new WorldShrinker(failure, context)
   let world = start
+  shrinker.tryWithinHorizon()
   // After a success, the candidates before it are left for the next pass, because most of them would fail again.
   for (let position = 0, hasShrunk = false; !shrinker.isSpent; ) {
     const candidates = context.smallerThan(world)
@@ -62,6 +67,7 @@ export function shrinkWorld(start: Config, failure: WorldFailure, context: Shrin
     else if (hasShrunk) [position, hasShrunk] = [0, false]
     else break
   }
+  shrinker.tryWithinHorizon()
   return { ...shrinker.smallestNumbered(), smallest: world }
 }
 
@@ -72,12 +78,19 @@ function lacksOneItem({ sampler: before }: WorldRuns, { sampler: after }: WorldR
   return itemsIn(after) === itemsIn(before) - 1
 }
 
+/** A configuration, and how far time leaps in it. */
+interface Candidate {
+  readonly config: string | object
+  readonly scales: readonly number[]
+}
+
 class WorldShrinker {
   /** The latest failing run, if following it can show the failure. */
   #run: Run | undefined
-  #current: WorldRuns
-  /** The worlds since `numbered` that have only followed the run, from the largest. */
-  #followed: (string | object)[] = []
+  /** The smallest world that has failed so far, and its runs. */
+  #current: Candidate & { readonly runs: WorldRuns }
+  /** The worlds that were accepted after `numbered`, from the largest. They fail in the followed run, which has no number. */
+  #followed: Candidate[] = []
   #work = 0
   readonly #tried = new Set<string>()
 
@@ -85,9 +98,11 @@ class WorldShrinker {
     private numbered: WorldFailure,
     private readonly context: ShrinkContext,
   ) {
-    const runs = context.runsIn(numbered.config)!
-    this.#run = this.#shorten(runs.runAt(numbered.seed, numbered.path) ?? {}, runs)
-    this.#current = runs
+    const { config, seed, path } = numbered
+    const scales = scalesOfRun(path)
+    const runs = context.runsIn(config, scales)!
+    this.#run = this.#shorten(runs.runAt(seed, path) ?? {}, runs)
+    this.#current = { config, scales, runs }
   }
 
   get isSpent(): boolean {
@@ -95,39 +110,44 @@ class WorldShrinker {
   }
 
   /** Whether the world has the failure too. It then becomes the current one. */
-  accepts(config: string | object): boolean {
-    const key = JSON.stringify(config)
+  accepts(config: string | object, scales = this.#current.scales): boolean {
+    const candidate = { config, scales }
+    const key = JSON.stringify(candidate)
     if (this.isSpent || this.#tried.has(key)) return false
     this.#tried.add(key)
-    const runs = this.context.runsIn(config)
+    const runs = this.context.runsIn(config, scales)
     if (runs === undefined) return false
-    const fails = this.#follows(config, runs) || this.#failsAfresh(config, runs)
+    const fails = this.#follows(candidate, runs) || this.#failsAfresh(candidate, runs)
     this.#work += runs.work
-    if (fails) this.#current = runs
+    if (fails) this.#current = { ...candidate, runs }
     return fails
+  }
+
+  tryWithinHorizon(): void {
+    if (this.#current.scales.length > 0) this.accepts(this.#current.config, [])
   }
 
   /** A world without slack may make the violation rare, so ever larger ones are tried. */
   smallestNumbered(): WorldFailure {
     const { seed } = this.numbered
     for (let back = 1; back <= this.#followed.length && !this.context.shouldStop(); back *= 2) {
-      const config = this.#followed.at(-back)!
-      const found = this.context.runsIn(config)!.sample(seed, WORK.numbering)
+      const { config, scales } = this.#followed.at(-back)!
+      const found = this.context.runsIn(config, scales)!.sample(seed, WORK.numbering)
       if (this.#isSame(found)) return failureIn(config, seed, found)
     }
     return this.numbered
   }
 
-  #follows(config: string | object, runs: WorldRuns): boolean {
-    const found = this.#run && runs.follow(this.#run)
+  #follows(candidate: Candidate, runs: WorldRuns): boolean {
+    const found = runs.ifAffordable(() => this.#run && runs.follow(this.#run))
     if (!this.#isSame(found)) return false
     this.#run = found.run
-    this.#followed.push(config)
+    this.#followed.push(candidate)
     return true
   }
 
-  #failsAfresh(config: string | object, runs: WorldRuns): boolean {
-    const isSlight = this.#run !== undefined && lacksOneItem(this.#current, runs)
+  #failsAfresh({ config }: Candidate, runs: WorldRuns): boolean {
+    const isSlight = this.#run !== undefined && lacksOneItem(this.#current.runs, runs)
     const { seed } = this.numbered
     const found = isSlight ? undefined : runs.sample(seed, runs.work + WORK.candidate)
     if (!this.#isSame(found)) return false
@@ -141,8 +161,11 @@ class WorldShrinker {
     return found !== undefined && found.property?.name === this.numbered.property
   }
 
-  #shorten({ property, run }: FailingRun, { sampler: { judge } }: WorldRuns): Run | undefined {
+  #shorten({ property, run }: FailingRun, runs: WorldRuns): Run | undefined {
+    // A run that must end quiescent loses hardly any steps until its world has fewer nodes and operations.
+    if (run === undefined || isQuiescenceProperty(property!)) return run
     const { shouldStop } = this.context
-    return run && shrinkRun(run, (each) => judge.failsAt(each, property!), { isQuick: true, shouldStop }).run
+    const failsAt = (each: Run): number | undefined => runs.sampler.judge.failsAt(each, property!)
+    return runs.ifAffordable(() => shrinkRun(run, failsAt, { isQuick: true, shouldStop }).run) ?? run
   }
 }

@@ -32,7 +32,7 @@ export function* smallerWorlds(space: ScenarioSpace, config: Config): Generator<
   }
 }
 
-/** Each removes a whole respect at once. Numbers such as replicas and quorums can only shrink together. */
+/** Each takes a whole dimension, such as the nodes or the faults, back in one step. Numbers such as replicas and quorums can only shrink together. */
 function* boldWorlds(space: ScenarioSpace, config: Config, cluster: Cluster): Generator<Config> {
   const { fields, first } = space
   const numbers = fields.filter(({ field }) => 'least' in field).map(({ name }) => name)

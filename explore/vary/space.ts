@@ -3,10 +3,12 @@ import { BUDGETS, isBound, isPartOfCrash, RECOVERIES } from '../../kernel/base/e
 import { isLiveness, isReachability } from '../../kernel/base/property-kinds/index.js'
 import { type AnyField, type AnyProtocol, catchModelError, ModelError, samplesOf } from '../../kernel/index.js'
 import { buildCluster, type Cluster, type WorkloadJson } from '../../kernel/system/index.js'
+import type { SourceConstants } from '../../kernel/user-code/source/index.js'
 import { type AnyProperty, propertiesFor, type Suite } from '../../properties/index.js'
 import { expectationIn, isSampledConfig, nameOfConfig, requiredOutcome } from '../../properties/internal.js'
 import type { WorldLimits } from '../../properties/kinds/world-limits/index.js'
 import { simplerDeclarationFor } from '../counterexamples/simplification.js'
+import { designConstantsOf } from './design-constants.js'
 import { knownValues } from './fields.js'
 import { findNonJson, isDeepEqual } from './json-values.js'
 import { isWorkloadField } from './workloads.js'
@@ -79,6 +81,11 @@ export class ScenarioSpace {
     const isFree =
       !hasWorkload && properties.every((property) => simplerDeclarationFor(protocol, property) !== undefined)
     this.operations = isFree ? protocol.definition.simpler?.operations : undefined
+  }
+
+  /** Those in the user's files. */
+  get constants(): SourceConstants {
+    return designConstantsOf(this.suite, this.protocol)
   }
 
   build(scenario: GeneratedScenario): Cluster | string {

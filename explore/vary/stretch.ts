@@ -1,6 +1,7 @@
 /**
- * Stretches a named configuration into a *world*, which is larger than the declared `tried` ranges in some of three respects:
- * its nodes, its work, or one kind of fault. A world in which everything is large costs much and reaches little.
+ * Stretches a named configuration into a *world*, which is larger than the declared `tried` ranges in some of three dimensions:
+ * its nodes, its work, or one kind of fault. A world in which everything is large costs much and reaches little. Its fourth
+ * dimension, time, is no part of a configuration (see `world-time.ts`).
  *
  * What a number counts is found by building the cluster with a larger one. Only kinds of fault and settings that some named
  * configuration has are used, so a world differs from those in size and in combination alone.
@@ -9,6 +10,7 @@ import type * as fc from 'fast-check'
 import { RECOVERIES, STOPPING_FAULTS } from '../../kernel/base/events/index.js'
 import { samplesOf } from '../../kernel/index.js'
 import type { Cluster } from '../../kernel/system/index.js'
+import type { SizeConstant } from '../../kernel/user-code/source/index.js'
 import { isWithinBounds, isWithinLimits } from '../../properties/kinds/world-limits/index.js'
 import { listRemedies } from './config-patches.js'
 import { drawWorkload, isSeries, longerSeries } from './long-lists.js'
@@ -19,22 +21,60 @@ import type { ClientLists } from './workloads.js'
 type Config = Readonly<Record<string, unknown>>
 type Budgets = Readonly<Record<string, number>>
 
-const RESPECTS = ['nodes', 'work', 'faults'] as const
-type Respect = (typeof RESPECTS)[number]
+interface Range {
+  readonly min: number
+  readonly max: number
+}
 
-/** The first worlds, which are all that a quick check gets, must be cheap. From this one on, a third have the `rare` sizes. */
-const RARE = { fromTurn: 24, odds: 3 }
-/** Clusters that are too large for a search. */
-const NODES = { usual: { min: 4, max: 7 }, rare: { min: 8, max: 12 } }
-/** Above the small constants that designs contain, such as ten attempts or a window of sixteen. */
-const WORK = { usual: { min: 12, max: 24 }, rare: { min: 32, max: 72 } }
-/** Any other number is raised to at most this, or to twice its value. */
-const COUNT_MAX = { usual: 12, rare: 40 }
-const PLENTY = { min: 3, max: 12 }
-/** A bound on timeouts only cuts runs short, so every world has a generous one. */
-const EXTRA_TIMEOUTS = { min: 12, max: 48 }
+const DIMENSIONS = ['nodes', 'work', 'faults'] as const
+type Dimension = (typeof DIMENSIONS)[number]
 
-/** `index` is the number of the world. Successive worlds take turns in their respects, so that a few cover all. */
+/** The ranges from which a world draws its sizes. */
+interface Sizes {
+  readonly nodes: Range
+  /** The operations of a workload, or the items of a list. */
+  readonly work: Range
+  /** Any other number is raised to at most the maximum, or to twice its value. The minimum also binds a number of operations. */
+  readonly count: Range
+  /** The budget of the one kind of fault that is plentiful. */
+  readonly faults: Range
+  /** A bound on timeouts only cuts runs short, so every world adds this many. */
+  readonly timeouts: Range
+}
+
+/** The clusters are too large for a search, and the work is above small constants, such as ten attempts or a window of sixteen. */
+const USUAL: Sizes = {
+  nodes: { min: 4, max: 7 },
+  work: { min: 12, max: 24 },
+  count: { min: 0, max: 12 },
+  faults: { min: 3, max: 12 },
+  timeouts: { min: 12, max: 48 },
+}
+/** For a limit that the source does not show, such as that of a number with two digits. */
+const RARE: Sizes = { ...USUAL, nodes: { min: 8, max: 12 }, work: { min: 32, max: 72 }, count: { min: 0, max: 40 } }
+/** The first worlds, which are all that a quick check gets, must be cheap. From this one on, a third have the rare sizes. */
+const RARE_TURNS = { from: 24, odds: 3 }
+/** Of every five worlds, these are sized by a constant of the design, if it has one. Five shares no factor with the other turns. */
+const CONSTANT_TURNS = { of: 5, are: [1, 3] }
+/** The most operations that a client can have. */
+const SIZE_MAX = 250
+
+/** Every size that the constant may limit is above it. */
+function sizesAbove({ value, limits }: SizeConstant): Sizes {
+  const above = { min: value + 1, max: Math.min(SIZE_MAX, 2 * value) }
+  const attempts = limits === 'collection' ? {} : { faults: above }
+  return { ...USUAL, work: above, count: above, timeouts: above, ...attempts }
+}
+
+/** The constant that sizes the world with this number, if one does. The constants take turns. */
+function constantOfWorld({ constants }: ScenarioSpace, index: number): SizeConstant | undefined {
+  const { of, are } = CONSTANT_TURNS
+  if (!are.includes(index % of)) return undefined
+  const reachable = constants.sizes.filter(({ value }) => value < SIZE_MAX)
+  return reachable[(are.length * Math.floor(index / of) + are.indexOf(index % of)) % reachable.length]
+}
+
+/** `index` is the number of the world. Successive worlds take turns in their dimensions, so that a few cover all. */
 export function stretch(space: ScenarioSpace, index: number, random: fc.Random): Config {
   const { bases, sampledBases } = space
   const starts = sampledBases.length > 0 && random.nextInt(1, 4) > 1 ? sampledBases : bases
@@ -46,7 +86,8 @@ class WorldDraft {
   /** The properties that must hold. A change that loses one is seldom kept, since a world is judged only by these. */
   #promises: ReturnType<ScenarioSpace['promisesIn']> = []
   readonly #mayLosePromises: boolean
-  readonly #scale: 'usual' | 'rare'
+  readonly #constant: SizeConstant | undefined
+  readonly #sizes: Sizes
 
   constructor(
     private readonly space: ScenarioSpace,
@@ -55,27 +96,36 @@ class WorldDraft {
     private readonly random: fc.Random,
   ) {
     this.#mayLosePromises = this.#oneIn(4)
-    this.#scale = turn >= RARE.fromTurn && this.#oneIn(RARE.odds) ? 'rare' : 'usual'
+    this.#constant = constantOfWorld(space, turn)
+    const isRare = turn >= RARE_TURNS.from && this.#oneIn(RARE_TURNS.odds)
+    this.#sizes = this.#constant ? sizesAbove(this.#constant) : isRare ? RARE : USUAL
     this.#change({})
   }
 
   stretch(): Config {
     if (this.#cluster === undefined) return this.config
     const { fields } = this.space
-    const hasNodes = fields.some(({ name, field }) => 'least' in field && this.#countedBy(name, field) === 'nodes')
-    const possible = RESPECTS.filter((each) => each !== 'nodes' || hasNodes)
-    const respects = new Set(possible.filter((_, i) => i === this.turn % possible.length || this.#oneIn(3)))
+    const dimensions = this.#drawDimensions()
     // The settings come first and the workloads last, because each decides what the later ones may be.
     for (const each of fields) if (!each.isWorkload && this.#oneIn(4)) this.#redrawSetting(each)
     for (const { name, field } of fields) {
-      if ('least' in field) this.#stretchNumber(name, field, respects)
-      else if ('budgets' in field && respects.has('faults')) this.#change({ [name]: this.#plentyOfOneFault(name) })
-      else if (respects.has('work') && isSeries(this.config[name], this.#cluster))
+      if ('least' in field) this.#stretchNumber(name, field, dimensions)
+      else if ('budgets' in field && dimensions.has('faults')) this.#change({ [name]: this.#plentyOfOneFault(name) })
+      else if (dimensions.has('work') && isSeries(this.config[name], this.#cluster))
         this.#change({ [name]: longerSeries(this.config[name], this.#workFor(name), this.random) })
     }
-    if (respects.has('nodes')) this.#nameLastNode()
-    for (const each of fields) if (each.isWorkload) this.#redrawWorkload(each, respects)
+    if (dimensions.has('nodes')) this.#nameLastNode()
+    for (const each of fields) if (each.isWorkload) this.#redrawWorkload(each, dimensions)
     return this.config
+  }
+
+  #drawDimensions(): ReadonlySet<Dimension> {
+    // A constant needs a long run, which more nodes would make too costly.
+    if (this.#constant) return new Set<Dimension>(this.#oneIn(2) ? ['work'] : ['work', 'faults'])
+    const { fields } = this.space
+    const hasNodes = fields.some(({ name, field }) => 'least' in field && this.#countedBy(name, field) === 'nodes')
+    const possible = DIMENSIONS.filter((each) => each !== 'nodes' || hasNodes)
+    return new Set(possible.filter((_, i) => i === this.turn % possible.length || this.#oneIn(3)))
   }
 
   #redrawSetting({ name, field }: VariedField): void {
@@ -101,7 +151,11 @@ class WorldDraft {
     this.#change(Object.fromEntries(renamed))
   }
 
-  #stretchNumber(name: string, field: { least: number; tried: number; most?: number }, respects: ReadonlySet<Respect>) {
+  #stretchNumber(
+    name: string,
+    field: { least: number; tried: number; most?: number },
+    dimensions: ReadonlySet<Dimension>,
+  ) {
     const own = (this.config[name] as number | undefined) ?? field.least
     const limit = this.space.limits[name]
     const most = Math.min(field.most ?? Infinity, typeof limit === 'number' ? limit : Infinity)
@@ -111,12 +165,15 @@ class WorldDraft {
     const counted = this.#countedBy(name, field)
     // A count of zero switches a feature off, and a bound of zero is an assumption. Neither is a size.
     if (counted === 'timeouts' ? this.#cluster!.budgets.timeout === 0 : own <= 0) return
-    const [nodes, work] = [NODES[this.#scale], WORK[this.#scale]]
-    if (counted === 'timeouts') raise(own + EXTRA_TIMEOUTS.min, own + EXTRA_TIMEOUTS.max)
-    if (counted === 'nodes' && respects.has('nodes')) raise(Math.max(own + 1, nodes.min), nodes.max)
-    if (counted === 'operations' && respects.has('work')) raise(own + 1, this.random.nextInt(work.min, work.max))
-    if (counted === undefined && (respects.has('work') ? this.#oneIn(2) : respects.has('faults') && this.#oneIn(3)))
-      raise(own + 1, Math.max(COUNT_MAX[this.#scale], 2 * own))
+    // The world must outgrow its constant, so that stays as it is.
+    if (counted === undefined && name === this.#constant?.field) return
+    const { nodes, work, count, timeouts } = this.#sizes
+    if (counted === 'timeouts') raise(own + timeouts.min, own + timeouts.max)
+    if (counted === 'nodes' && dimensions.has('nodes')) raise(Math.max(own + 1, nodes.min), nodes.max)
+    if (counted === 'operations' && dimensions.has('work'))
+      raise(Math.max(own + 1, count.min), this.random.nextInt(work.min, work.max))
+    if (counted === undefined && (dimensions.has('work') ? this.#oneIn(2) : dimensions.has('faults') && this.#oneIn(3)))
+      raise(Math.max(own + 1, count.min), Math.max(count.max, 2 * own))
   }
 
   #countedBy(name: string, { least }: { readonly least: number }): 'timeouts' | 'nodes' | 'operations' | undefined {
@@ -138,30 +195,31 @@ class WorldDraft {
     const limit = this.space.limits[name]
     const mostOf = (kind: string): number => (typeof limit === 'number' ? limit : (limit?.[kind] ?? Infinity))
     const plentiful = this.#pick(kinds)
+    const { min, max } = this.#sizes.faults
     const counts = kinds.map((kind): [string, number] => {
       const usual = Math.min(own[kind] ?? 0, this.random.nextInt(0, 2))
-      return [kind, Math.min(mostOf(kind), kind === plentiful ? this.random.nextInt(PLENTY.min, PLENTY.max) : usual)]
+      return [kind, Math.min(mostOf(kind), kind === plentiful ? this.random.nextInt(min, max) : usual)]
     })
     const budgets = Object.fromEntries(counts.filter(([, count]) => count > 0))
     const stops = STOPPING_FAULTS.reduce((sum, kind) => sum + (budgets[kind] ?? 0), 0)
     return stops > 0 && used.has('restart') ? { ...budgets, restart: Math.min(mostOf('restart'), stops) } : budgets
   }
 
-  #redrawWorkload({ name, samples }: VariedField, respects: ReadonlySet<Respect>): void {
+  #redrawWorkload({ name, samples }: VariedField, dimensions: ReadonlySet<Dimension>): void {
     const own = (this.config[name] ?? []) as ClientLists
     // The usual operations are spread over a larger cluster in half of its worlds.
-    if (!respects.has('work') && !(respects.has('nodes') && this.#oneIn(2))) return
-    const length = respects.has('work') ? this.#workFor(name) : Math.max(1, own.flat().length)
+    if (!dimensions.has('work') && !(dimensions.has('nodes') && this.#oneIn(2))) return
+    const length = dimensions.has('work') ? this.#workFor(name) : Math.max(1, own.flat().length)
     const other = this.#pick(samples) as ClientLists
     const draw = (second: ClientLists, hasMoreKeys: boolean): boolean =>
       this.#change({ [name]: drawWorkload(own, second, this.#cluster!, { length, hasMoreKeys }, this.random) })
     // The model may reject further keys, or the operations of another configuration.
-    if (!draw(other, respects.has('work') && this.#oneIn(3))) draw(own, false)
+    if (!draw(other, dimensions.has('work') && this.#oneIn(3))) draw(own, false)
   }
 
   #workFor(name: string): number {
     const limit = this.space.limits[name]
-    const { min, max } = WORK[this.#scale]
+    const { min, max } = this.#sizes.work
     return Math.min(typeof limit === 'number' ? limit : Infinity, this.random.nextInt(min, max))
   }
 

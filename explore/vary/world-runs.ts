@@ -5,15 +5,18 @@
  */
 import { LimitExceeded, stepsOfWideWork } from '../../kernel/base/index.js'
 import { isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
-import { type AnyProtocol, catchModelError, ModelError, type Run } from '../../kernel/index.js'
+import { type AnyProtocol, catchModelError, ModelError, type Run, type State } from '../../kernel/index.js'
+import { buildCluster } from '../../kernel/system/index.js'
+import { CatchUpError } from '../../kernel/system/time/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { followSteps, labelsOf, settle } from '../../traces/follow/index.js'
 import { embeddedSchedules } from '../../traces/shrink/index.js'
 import { announceRun } from '../judging/coverage/index.js'
 import { findLikelyStall } from '../liveness/progress/index.js'
-import { CALL_WORK } from '../random/first/index.js'
+import { CALL_WORK, workOfStep } from '../random/first/index.js'
 import { Sampler } from '../random/sample/sampler.js'
-import { FIRST_LONG_RUN } from '../walks/schedulers/index.js'
+import { FIRST_LONG_RUN, firstLeapingRunAt } from '../walks/schedulers/index.js'
+import { leapingClockOf } from './world-time.js'
 
 /** A run is cut short at this much work. With a network that repeats messages, one step may call hundreds of handlers. */
 const RUN_WORK_MAX = 3_000
@@ -32,35 +35,55 @@ export interface NumberedFailure extends FailingRun {
   readonly path: number
 }
 
+export interface WorldOptions {
+  readonly depth: number
+  /** Budgets that replace those of the configuration. */
+  readonly faults?: Readonly<Record<string, number>> | undefined
+  /** The scales of leaps at which each run is made, in ascending order. Default: none, so that time stays within the horizon. */
+  readonly scales?: readonly number[]
+}
+
 export class WorldRuns {
   readonly sampler: Sampler
-  runs = 0
-  steps = 0
+  /** The random runs so far. */
+  readonly made: Run[] = []
+  readonly #depth: number
+  /** The number of the first run at each scale. */
+  readonly #firstPaths: readonly number[]
+  #position = 0
+  #stepWork = 0
+  /** Set once a handler could not afford to catch up with a leap. The world then gets no more runs. */
+  #isTooSlow = false
 
   /** The earlier of `properties` are reported first. Throws `ModelError` if the system cannot be built. */
   constructor(
     protocol: AnyProtocol,
     private readonly properties: readonly AnyProperty[],
     config: string | object,
-    private readonly depth: number,
-    faults?: Readonly<Record<string, number>>,
+    { depth, faults, scales = [] }: WorldOptions,
   ) {
+    const time = scales.length > 0 && leapingClockOf(buildCluster(protocol, { config }))
     // The check that repeats a failure has the guards, and the named configurations have had them too.
-    this.sampler = new Sampler(protocol, properties, { config, ...(faults && { faults }), checkPurity: false })
+    this.sampler = new Sampler(protocol, properties, { config, ...(faults && { faults }), ...time, checkPurity: false })
+    this.#depth = depth
+    this.#firstPaths = time ? scales.map(firstLeapingRunAt) : [FIRST_LONG_RUN]
   }
 
-  /** A step is one unit, and a call of a handler whose result was not cached is several more. */
+  /** A step is about one unit, and a call of a handler whose result was not cached is several more. */
   get work(): number {
     const { handlerCalls, wideWork } = this.sampler.system.reactions
-    return this.steps + CALL_WORK * handlerCalls + stepsOfWideWork(wideWork)
+    const slowWork = this.#isTooSlow ? RUN_WORK_MAX : 0
+    return this.#stepWork + CALL_WORK * handlerCalls + stepsOfWideWork(wideWork) + slowWork
   }
 
-  /** Makes runs until one fails, or the total work has reached `work`. */
+  /** Makes runs until one fails, or the total work has reached `work`. A run that has begun is made at every scale. */
   sample(seed: number, work: number): NumberedFailure | undefined {
-    while (this.work < work) {
-      const path = FIRST_LONG_RUN + this.runs++
-      const failure = this.runAt(seed, path)
-      if (failure !== undefined) return { ...failure, path }
+    while (this.work < work && !this.#isTooSlow) {
+      const position = this.#position++
+      for (const path of this.#firstPaths.map((first) => first + position)) {
+        const failure = this.runAt(seed, path)
+        if (failure !== undefined) return { ...failure, path }
+      }
     }
     return undefined
   }
@@ -68,20 +91,33 @@ export class WorldRuns {
   runAt(seed: number, path: number): FailingRun | undefined {
     const end = this.work + RUN_WORK_MAX
     // The test is made before every step, and before the first even if there is none, so the work always grows.
-    const isSpent = (): boolean => {
-      this.steps++
+    const isSpent = (state: State): boolean => {
+      this.#stepWork += workOfStep(this.sampler.system, state)
       return this.work >= end
     }
     let failure: FailingRun | undefined
     const judge = (run: Run): boolean => {
       announceRun(run)
-      failure = this.#violationOf(run) ?? (this.work < end ? this.#stallAfter(run, isSpent) : undefined)
+      this.made.push(run)
+      const isProbeSpent = (): boolean => isSpent(run.last)
+      failure = this.#violationOf(run) ?? (this.work < end ? this.#stallAfter(run, isProbeSpent) : undefined)
       return true
     }
-    const request = { seed, start: path, count: 1, depth: this.depth }
-    const error = catchModelError(() => this.sampler.forEachRun(request, judge, isSpent))
+    const request = { seed, start: path, count: 1, depth: this.#depth }
+    const error = this.ifAffordable(() => catchModelError(() => this.sampler.forEachRun(request, judge, isSpent)))
     // A large world may need more timers or choices than a search allows, which only ends the run.
     return error instanceof ModelError && !(error instanceof LimitExceeded) ? {} : failure
+  }
+
+  /** Returns `undefined` if a handler cannot afford to catch up with the time, now or in earlier work on this world. */
+  ifAffordable<T>(work: () => T): T | undefined {
+    try {
+      return this.#isTooSlow ? undefined : work()
+    } catch (error) {
+      if (!(error instanceof CatchUpError)) throw error
+      this.#isTooSlow = true
+      return undefined
+    }
   }
 
   /** Takes the steps of a run of another world, as far as they are possible here. */
@@ -93,7 +129,7 @@ export class WorldRuns {
         const { run } = followSteps(system, labels, 'closest')
         const waiting = this.properties.find(isQuiescenceProperty)
         if (waiting !== undefined) settle(run, () => judge.isQuiescent(run.last, waiting))
-        this.steps += run.length + 1
+        this.#stepWork += run.length + 1
         return this.#violationOf(run)
       })
       if (failure !== undefined && !(failure instanceof ModelError)) return failure

@@ -3,11 +3,10 @@
  * the world are judged, so no expectation has to be compared with a base.
  */
 import * as fc from 'fast-check'
-import { BUDGETS, isBound, RECOVERIES } from '../../kernel/base/events/index.js'
 import { withDefaultSettings } from '../../kernel/base/index.js'
 import { type AnyProtocol, catchModelError, ModelError } from '../../kernel/index.js'
-import type { Cluster } from '../../kernel/system/index.js'
 import type { AnyProperty } from '../../properties/index.js'
+import { isLimitedToHorizon } from '../../properties/internal.js'
 import type { Trace } from '../../traces/index.js'
 import { reproduceRun } from '../following/reproduce.js'
 import { storedRunOfTrace } from '../following/stored-run.js'
@@ -16,7 +15,9 @@ import { failureIn, type ShrunkWorld, shrinkWorld, type WorldFailure } from './s
 import { smallerWorlds } from './smaller-worlds.js'
 import type { ScenarioSpace } from './space.js'
 import { stretch } from './stretch.js'
-import { WorldRuns } from './world-runs.js'
+import { extentOfWorld, NO_WORLDS, type WorldExtent } from './world-extent.js'
+import { type WorldOptions, WorldRuns } from './world-runs.js'
+import { scalesOfRun, scalesOfWorld } from './world-time.js'
 
 type Config = Readonly<Record<string, unknown>>
 
@@ -28,18 +29,11 @@ export interface WorldRequest {
   readonly depth: number
 }
 
-export interface WorldSize {
-  readonly nodes: number
-  readonly operations: number
-  /** The largest budget of one kind of fault. */
-  readonly faults: number
-}
-
 export interface WorldResult {
   /** At least 1, so that a search ends even if no world can be judged. */
   readonly work: number
-  /** Absent if the world got no runs: it is a named configuration, or no property must hold in it. */
-  readonly size?: WorldSize
+  /** Its count is 0 if the world got no runs: it is a named configuration, or no property must hold in it. */
+  readonly extent: WorldExtent
   readonly failure?: WorldFailure
 }
 
@@ -55,17 +49,9 @@ const WORK = {
   base: 5_000,
 }
 
-const FAULTS = BUDGETS.filter((name) => !isBound(name) && !(RECOVERIES as readonly string[]).includes(name))
-
-const sizeOf = ({ nodes, clients, budgets }: Cluster): WorldSize => ({
-  nodes: nodes.length,
-  operations: clients.flat().length,
-  faults: Math.max(0, ...FAULTS.map((name) => budgets[name]).filter(Number.isFinite)),
-})
-
 const runSeed = ({ seed, index }: WorldRequest): number => (seed + index) | 0
 
-/** The worlds that take the turn of one number (see `stretch.ts`), as a fast-check arbitrary of whole configurations. */
+/** The configurations that the world with this number may get, as a fast-check arbitrary. The number decides what is large in them. */
 class Worlds extends fc.Arbitrary<Config> {
   constructor(
     private readonly space: ScenarioSpace,
@@ -104,7 +90,8 @@ export function failsToo(
   property: AnyProperty | undefined,
   { config, faults, seed, path, depth, trace }: SharedFailure,
 ): boolean {
-  const runs = catchModelError(() => new WorldRuns(protocol, property ? [property] : [], config, depth, faults))
+  const options = { depth, faults, scales: scalesOfRun(path) }
+  const runs = catchModelError(() => new WorldRuns(protocol, property ? [property] : [], config, options))
   if (runs instanceof ModelError) return false
   const { system, judge } = runs.sampler
   if (trace && property && reproduceRun(storedRunOfTrace(trace, system), property, judge).type === 'reproduced')
@@ -120,10 +107,14 @@ export class WorldChecker {
     const config = this.space.abbreviate(this.#generate(request))
     // A violation of the contract says more than that of a lemma.
     const properties = this.#promisesIn(config).toSorted((a, b) => Number(a.lemma ?? false) - Number(b.lemma ?? false))
-    const runs = typeof config === 'string' ? undefined : this.#runsIn(config, properties, request)
-    if (runs === undefined) return { work: WORK.setup }
+    const { constants, protocol } = this.space
+    const mayLeap = protocol.definition.clock !== undefined && !properties.every(isLimitedToHorizon)
+    const options = { depth: request.depth, scales: mayLeap ? scalesOfWorld(request.index, constants.largest) : [] }
+    const runs = typeof config === 'string' ? undefined : this.#runsIn(config, properties, options)
+    if (runs === undefined) return { work: WORK.setup, extent: NO_WORLDS }
     const found = runs.sample(runSeed(request), WORK.world)
-    const result = { work: WORK.setup + runs.work, size: sizeOf(runs.sampler.system.cluster) }
+    const extent = extentOfWorld(runs.sampler.system.cluster, runs.made, constants.sizes)
+    const result = { work: WORK.setup + runs.work, extent }
     return found === undefined ? result : { ...result, failure: failureIn(config, runSeed(request), found) }
   }
 
@@ -133,7 +124,8 @@ export class WorldChecker {
     return shrinkWorld(this.#generate(request), failure, {
       smallerThan: (config) => [...worlds.shrink(config)].map(({ value }) => value),
       abbreviate: (config) => this.space.abbreviate(config),
-      runsIn: (config) => this.#runsIn(config, this.#promisesIn(config).filter(isFailed), request),
+      runsIn: (config, scales) =>
+        this.#runsIn(config, this.#promisesIn(config).filter(isFailed), { depth: request.depth, scales }),
       shouldStop,
     })
   }
@@ -147,9 +139,10 @@ export class WorldChecker {
     return typeof this.space.build({ config }) === 'string' ? [] : this.space.promisesIn(config)
   }
 
-  #runsIn(config: string | object, properties: readonly AnyProperty[], { depth }: WorldRequest): WorldRuns | undefined {
+  #runsIn(config: string | object, promises: readonly AnyProperty[], options: WorldOptions): WorldRuns | undefined {
+    const properties = options.scales?.length ? promises.filter((each) => !isLimitedToHorizon(each)) : promises
     if (properties.length === 0) return undefined
-    const runs = catchModelError(() => new WorldRuns(this.space.protocol, properties, config, depth))
+    const runs = catchModelError(() => new WorldRuns(this.space.protocol, properties, config, options))
     return runs instanceof ModelError ? undefined : runs
   }
 }

@@ -68,6 +68,8 @@ export interface Target {
   readonly replacedBudgets?: FaultBudgets
   /** Operations that replace the protocol's workload. */
   readonly workload?: WorkloadJson
+  /** Raises the clock's horizon to this tick, for a run in which time leaps. */
+  readonly lastTick?: number
   /** Set if the check has made up the configuration or its bounds, and neither the suite nor the user named them. */
   readonly isWorld?: true
   /** Present if its bounds are raised: the configuration that it comes from, and the new values. */

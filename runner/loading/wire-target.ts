@@ -32,13 +32,14 @@ export function wireTarget(
   faults: FaultBudgets,
   scheduler = schedulerDefault.name,
 ): WireTarget {
-  const { reference, config, workload, stream, properties, isWorld } = target
+  const { reference, config, workload, lastTick, stream, properties, isWorld } = target
   return {
     reference,
     config,
     faults: applicableFaults(target, faults),
     ...(workload && { workload }),
     ...(isWorld && { isWorld }),
+    ...(lastTick && { lastTick }),
     ...(stream && { stream }),
     scheduler,
     properties: properties.map(({ name }) => name),

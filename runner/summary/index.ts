@@ -16,3 +16,4 @@ export {
   type TargetSummary,
 } from './summary.js'
 export type { PassEvidence, TargetResult } from './target-result.js'
+export { constantText, unreachedConstantsTexts } from './unreached-constants.js'

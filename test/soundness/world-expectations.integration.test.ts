@@ -12,7 +12,7 @@ function judge(model: string, name: string, config: object) {
   const suite = catalogue.find(({ protocol }) => protocol.name === model)!
   const property = suite.properties.find((each) => each.name === name)!
   const isPromised = new ScenarioSpace(suite, suite.protocol, [property]).promisesIn(config).length > 0
-  const runs = new WorldRuns(suite.protocol, [property], config, DEPTH)
+  const runs = new WorldRuns(suite.protocol, [property], config, { depth: DEPTH })
   const failure = runs.sample(1, isPromised ? WORK.promise : WORK.violation)
   return { isPromised, violated: failure?.property?.name }
 }

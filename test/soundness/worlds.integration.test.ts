@@ -42,7 +42,7 @@ function sweep(suite: Suite, seed: number, work: number): Sweep {
     const request = { seed, index: worlds++, depth: DEPTH }
     const result = checker.check(request)
     spent += result.work
-    if (result.size !== undefined) judged++
+    judged += result.extent.count
     if (result.failure !== undefined) return { worlds, judged, failure: result.failure }
   }
   return { worlds, judged }

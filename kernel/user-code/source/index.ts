@@ -3,6 +3,7 @@
 export { captureStack } from '../location.js'
 export { bindingOf } from './bindings.js'
 export { type CollectionKind, findComparedCollections } from './compared-collections.js'
+export { findConstants, type Limited, type SizeConstant, type SourceConstants } from './constants.js'
 export { findKeyInCall, loadSource, readSourceText, type SourceFile } from './file.js'
 export { withImportedFiles } from './imports.js'
 export { inspectResultUse, type ResultUse } from './lost-results.js'

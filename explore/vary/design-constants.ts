@@ -1,0 +1,88 @@
+/**
+ * The constants in the user's files, from which some worlds take their sizes and their time, and how near the runs came to them.
+ * A constant only suggests a size. The real model runs in every world, so a wrong guess costs work and cannot blame a design.
+ */
+import { isCollection, isRecord } from 'immutable'
+import { getOrInsert } from '../../kernel/base/index.js'
+import { isSafety } from '../../kernel/base/property-kinds/index.js'
+import { declarationOf } from '../../kernel/guards/index.js'
+import type { AnyProtocol, Run, System } from '../../kernel/index.js'
+import { entryOf } from '../../kernel/system/index.js'
+import {
+  findConstants,
+  type Limited,
+  type SizeConstant,
+  type SourceConstants,
+  usedByModel,
+  usedByProperty,
+} from '../../kernel/user-code/source/index.js'
+import type { Suite } from '../../properties/index.js'
+
+/** Every world with a long workload passes a constant up to this. */
+const SMALL_MAX = 12
+const CLEAREST_FIRST: readonly Limited[] = ['collection', 'counter', 'unknown']
+
+/** Each world is a job of its own, and reading the source costs more than its runs. */
+const known = new WeakMap<Suite, Map<AnyProtocol, SourceConstants>>()
+
+/** `sizes` has each value above the small ones once. Those that are known to limit a size come first, in ascending order. */
+export function designConstantsOf(suite: Suite, protocol: AnyProtocol): SourceConstants {
+  const ofSuite = getOrInsert(known, suite, () => new Map<AnyProtocol, SourceConstants>())
+  return getOrInsert(ofSuite, protocol, () => readConstants(suite, protocol))
+}
+
+function readConstants({ properties }: Suite, protocol: AnyProtocol): SourceConstants {
+  const { roles, configs } = protocol.definition
+  // If one configuration has a small batch, the design is already checked with one.
+  const settingAt = (path: readonly string[]): number | undefined => {
+    const values = Object.values(configs).map((config) => path.reduce<unknown>((at, key) => Object(at)[key], config))
+    const numbers = values.filter((value): value is number => typeof value === 'number' && value > 0)
+    return numbers.length === 0 ? undefined : Math.min(...numbers)
+  }
+  const found = [
+    ...[protocol, ...Object.values(roles)].map((part) => usedByModel(declarationOf(part))),
+    ...properties.filter(isSafety).map((each) => usedByProperty(each.name, declarationOf(each))),
+  ].map((code) => findConstants(code, settingAt))
+  const isUnknown = ({ limits }: SizeConstant): number => Number(limits === 'unknown')
+  const sizes = found
+    .flatMap((each) => each.sizes.filter(({ value }) => value > SMALL_MAX))
+    .sort((a, b) => CLEAREST_FIRST.indexOf(a.limits) - CLEAREST_FIRST.indexOf(b.limits))
+    .filter(({ value }, i, all) => all.findIndex((each) => each.value === value) === i)
+    .sort((a, b) => isUnknown(a) - isUnknown(b) || a.value - b.value)
+  return { sizes, largest: Math.max(...found.map(({ largest }) => largest)) }
+}
+
+/**
+ * The constants that are known to limit a size, and that these runs of one system stayed below. A design may act on the step that
+ * would reach its limit, so one less counts as reached.
+ */
+export function unreachedConstants(constants: readonly SizeConstant[], runs: readonly Run[]): SizeConstant[] {
+  const limiting = constants.filter(({ limits }) => limits !== 'unknown')
+  if (limiting.length === 0 || runs.length === 0) return limiting
+  const items = mostItemsIn(runs[0]!.system)
+  const count = Math.max(items, ...runs.map(mostCallsOfOneHandler))
+  return limiting.filter(({ value, limits }) => (limits === 'collection' ? items : count) < value - 1)
+}
+
+/** The size of the largest collection that any node has held. */
+function mostItemsIn({ locals }: System): number {
+  let most = 0
+  for (let local = 0; local < locals.size; local++) most = Math.max(most, mostItemsOf(locals.stateOf(local)))
+  return most
+}
+
+function mostItemsOf(value: unknown): number {
+  if (typeof value !== 'object' || value === null) return 0
+  const parts = isRecord(value) || isCollection(value) ? [...value.toSeq().values()] : Object.values(value)
+  return parts.reduce((most: number, part) => Math.max(most, mostItemsOf(part)), isRecord(value) ? 0 : parts.length)
+}
+
+/** A counter that a handler steps by one gets no further than this. */
+function mostCallsOfOneHandler({ system: { reactions, locals }, reactions: taken }: Run): number {
+  const calls = new Map<string, number>()
+  for (const { before, stimulus } of taken.filter((id) => id >= 0).map((id) => reactions.reaction(id))) {
+    const handler = `${locals.nodeOf(before)} ${entryOf(reactions, stimulus)}`
+    calls.set(handler, (calls.get(handler) ?? 0) + 1)
+  }
+  return Math.max(0, ...calls.values())
+}
