@@ -5,7 +5,7 @@ import { worldNeeds } from './worlds-text.js'
 
 function needsOf(smallest: object, timeouts: number): string[] {
   const steps = Array.from({ length: timeouts }, () => ({ event: { type: 'timeout' } }))
-  const counterexamples = new Map([['a property', { steps }]])
+  const counterexamples = new Map([['a property', { steps, property: { kind: 'always' } }]])
   const outcome = { target: { protocol: twoPhaseCommit }, world: { smallest }, counterexamples }
   return worldNeeds(outcome as unknown as TargetOutcome)
 }
