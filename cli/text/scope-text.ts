@@ -35,6 +35,7 @@ import { laterStatesText } from '../../runner/deadlines/index.js'
 import { configName } from '../../runner/loading/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import { type FaultTrials, settingOf } from '../../runner/suggestions/index.js'
+import { unreachedConstantsTexts } from '../../runner/summary/index.js'
 import { count, escapeInvisible } from '../../traces/render/index.js'
 import { coverageLines } from './coverage-text.js'
 import type { Extent } from './extent-text.js'
@@ -267,7 +268,10 @@ export function uncheckedSettings(
   const isUnbuilt = outcomes.every(({ budgets, interrupted }) => budgets === undefined && interrupted !== undefined)
   if (target.caughtBy !== null || isUnbuilt) return []
   const settings = findUnchecked('check', outcomes.map(settingOf), context.faults, context.failingFaults?.get(target))
-  return [...settings, ...skippedWorlds(target, context)]
+  const unreached = outcomes.flatMap(({ worlds }) => worlds?.unreached ?? [])
+  const timeouts = Math.max(...outcomes.map(({ raisedBounds }) => raisedBounds?.bounds.timeout ?? 0))
+  const constants = unreachedConstantsTexts(unreached, timeouts).map((what) => ({ what }))
+  return [...settings, ...skippedWorlds(target, context), ...constants]
 }
 
 export const uncheckedLead = ({ what, command, isExample }: Unchecked): string =>

@@ -11,7 +11,7 @@ import { adviceJson } from '../counterexamples/advice.js'
 import { configName, expectedViolationReason } from '../loading/targets.js'
 import { currentEnvironment } from '../platform/environment.js'
 import { relativeTo } from '../platform/file-names.js'
-import { contractFirst, isHarmlessBug, type RunSummary } from '../summary/index.js'
+import { constantText, contractFirst, isHarmlessBug, type RunSummary } from '../summary/index.js'
 import { breaksContract, endsSuite } from './goal.js'
 import { isCutByViolation, isLevelCutShort, isTargetProved } from './proof.js'
 import { type CheckContext, plannedRuns } from './report-context.js'
@@ -178,11 +178,12 @@ function counterexampleJson(
 }
 
 export const worldsJson = (
-  { count, largest, interrupted, advice }: WorldsOutcome,
+  { count, largest, unreached, interrupted, advice }: WorldsOutcome,
   context: CheckContext,
 ): WorldsOutput => ({
   count,
   largest,
+  ...(unreached.length > 0 && { unreachedConstants: unreached.map(constantText) }),
   ...(interrupted !== undefined && { interrupted }),
   ...(advice && { advice: targetJson(advice, context) }),
 })

@@ -7,6 +7,7 @@ import { isLiveness } from '../../properties/index.js'
 import { expectApplicableFaults } from '../loading/fault-budgets.js'
 import { resolveProject } from '../loading/project-groups.js'
 import type { CheckFileOutput } from '../loading/project-result.js'
+import { withTimeOfRun } from '../loading/leaping-target.js'
 import { allTargets, resolveTargetGroups, type Target, type TargetGroup } from '../loading/targets.js'
 import { UsageError } from '../platform/errors.js'
 import { type GroupPlans, groupPlans, largestPlan } from './group-plans.js'
@@ -48,7 +49,8 @@ export async function checkPlan(words: readonly string[], flags: CheckFlags): Pr
     throw new UsageError('expected a target with --config, --property and --model-file, got none')
   const { resolved: named, checkFiles } = await resolveGroups(words, flags)
   const { workload } = flags
-  const prepare = (target: Target): Target => ({ ...separateLiveness(target), ...(workload && { workload }) })
+  const prepare = (target: Target): Target =>
+    withTimeOfRun({ ...separateLiveness(target), ...(workload && { workload }) }, flags.path)
   const prepared = named.map((group) => ({ ...group, targets: group.targets.map(prepare) }))
   const targets = prepared.flatMap((group) => group.targets)
   expectApplicableFaults(targets, flags.faults)

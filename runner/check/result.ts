@@ -152,8 +152,10 @@ export interface RaisedBoundsOutput {
 
 export interface WorldsOutput {
   readonly count: number
-  /** The most nodes, operations, and faults of one kind in any of them. */
-  readonly largest: { readonly nodes: number; readonly operations: number; readonly faults: number }
+  /** The most nodes, operations, and faults of one kind in any of them. `ticks` is the latest time, if time leapt. */
+  readonly largest: Readonly<Record<'nodes' | 'operations' | 'faults', number>> & { readonly ticks?: number }
+  /** The constants of the design that limit a size, and that none of them reached, such as `BATCH_SIZE = 1000 (outbox.ts:24)`. */
+  readonly unreachedConstants?: readonly string[]
   /** Why they ended early, if they did. */
   readonly interrupted?: string
   /** A world in which the shipped base fails too. It does not affect the verdict. */
@@ -161,7 +163,7 @@ export interface WorldsOutput {
 }
 
 export interface FailedWorldOutput {
-  /** What it has that no named configuration has, such as `4 participants`. Empty if only its combination is new. */
+  /** What it has that no named configuration has, such as `4 participants`. Less may fail too. Empty if only its combination is new. */
   readonly needs: readonly string[]
   /** Present for raised bounds: the configuration that they come from, and their values. */
   readonly raised?: { readonly config: string | object; readonly bounds: Readonly<Record<string, number>> }

@@ -7,7 +7,7 @@
 import { type Verdict, worst } from '../../checkers/index.js'
 import { toModel } from '../../explore/exhaustive/model/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
-import type { WorldSize } from '../../explore/vary/index.js'
+import type { WorldExtent } from '../../explore/vary/index.js'
 import { type Ledger, type LedgerFact, type LedgerVerdict, missingToolOf } from '../../explore/verdicts/ledger/index.js'
 import type { Budgets } from '../../kernel/index.js'
 import { type AnyProperty, isLiveness } from '../../properties/index.js'
@@ -69,14 +69,10 @@ export interface FailedWorld {
 }
 
 /** The generated worlds of a suite. */
-export interface WorldsOutcome {
+export interface WorldsOutcome extends WorldExtent {
   readonly generated: number
-  /** The number of those that got runs. */
-  readonly count: number
   /** Whether a step differed from the base's. They are compared only while none has in a named configuration. */
   readonly hasDiffered: boolean
-  /** The largest of each size. */
-  readonly largest: WorldSize
   /** Why they ended early, if they did. */
   readonly interrupted?: string | undefined
   /** The check of a world in which the shipped base fails too. It has no bearing on the verdicts. */

@@ -7,6 +7,7 @@ import { isShipped, predicateOf } from '../../kernel/index.js'
 import { buildCluster } from '../../kernel/system/index.js'
 import { workloadCountOf } from '../../kernel/system/workload/index.js'
 import type { AnyProperty } from '../../properties/index.js'
+import { isLimitedToHorizon } from '../../properties/internal.js'
 import { needsComparison } from '../counterexamples/inherited.js'
 import { isUntouchedCopy } from '../loading/copies.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
@@ -48,14 +49,9 @@ export function isJudgedPastHorizon(target: Target, property: AnyProperty): bool
 /** Whether a violation beyond the horizon counts. The base of a changed model is compared only within it. */
 export function countsPastHorizon(target: Target, property: AnyProperty): boolean {
   if (target.caughtBy !== null) return property.name === target.caughtBy
-  return !needsComparison(target, property.name) && !isLimitedToHorizon(target, property)
+  const isLimited = isLimitedToHorizon(property) && expected(target, property) === 'holds'
+  return !needsComparison(target, property.name) && !isLimited
 }
-
-/** `expectation: () => ({ type: 'holds' })` only repeats the default, and is the way to limit a property to the horizon. */
-const isLimitedToHorizon = (target: Target, property: AnyProperty): boolean =>
-  typeof property.expectation === 'function' &&
-  property.expectation.length === 0 &&
-  expected(target, property) === 'holds'
 
 const workloadsOf = ({ protocol, config, workload }: Target): number =>
   workloadCountOf(buildCluster(protocol, { config, ...(workload && { workload }) }))

@@ -3,13 +3,14 @@
  * handed to an ordinary check, which produces the counterexample. Results are consumed in the order of the worlds, and the limits
  * are counts, so the outcome is the same for any number of workers.
  */
-import type { WorldFailure, WorldResult, WorldSize } from '../../../explore/vary/index.js'
+import { joinExtents, NO_WORLDS, type WorldFailure, type WorldResult } from '../../../explore/vary/index.js'
 import { isLiveness, isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, ModelError } from '../../../kernel/index.js'
 import { buildCluster } from '../../../kernel/system/index.js'
 import { type AnyProperty, propertiesFor } from '../../../properties/index.js'
 import { expectationIn, requiredOutcome } from '../../../properties/internal.js'
 import type { WithComparedSteps } from '../../change/compared-steps.js'
+import { withTimeOfRun } from '../../loading/leaping-target.js'
 import type { Target } from '../../loading/targets.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import { reportPhase } from '../../platform/activity/index.js'
@@ -43,8 +44,7 @@ export class WorldSearch implements FurtherSearch {
   #hasDiffered = false
   #next = 0
   #work = 0
-  #count = 0
-  #largest: WorldSize = { nodes: 0, operations: 0, faults: 0 }
+  #extent = NO_WORLDS
 
   constructor(
     private readonly configs: readonly Target[],
@@ -84,8 +84,7 @@ export class WorldSearch implements FurtherSearch {
   get outcome(): WorldsOutcome | undefined {
     const [generated, interrupted] = [this.#next, this.#interrupted]
     if (this.findings.failure !== undefined || (generated === 0 && interrupted === undefined)) return undefined
-    const seen = { count: this.#count, largest: this.#largest, hasDiffered: this.#hasDiffered }
-    return { ...seen, generated, interrupted, advice: this.findings.advice }
+    return { ...this.#extent, hasDiffered: this.#hasDiffered, generated, interrupted, advice: this.findings.advice }
   }
 
   addTo(outcome: TargetOutcome): TargetOutcome {
@@ -126,12 +125,12 @@ export class WorldSearch implements FurtherSearch {
     let found: FoundFailure | undefined
     const announce = (): void =>
       reportPhase({ name: `generated worlds of ${this.lead.name}`, done: Math.min(this.#work, limit), total: limit })
-    const take = ({ work, size, failure, comparedSteps }: WorldResult & WithComparedSteps): boolean => {
+    const take = ({ work, extent, failure, comparedSteps }: WorldResult & WithComparedSteps): boolean => {
       found = failure && { job: this.#jobAt(this.#next), failure }
       this.#hasDiffered ||= Boolean(comparedSteps?.differing.length)
       this.#next++
       this.#work += work
-      if (size !== undefined) this.#countWorld(size)
+      this.#extent = joinExtents(this.#extent, extent)
       announce()
       return failure !== undefined || this.#work >= limit
     }
@@ -140,16 +139,6 @@ export class WorldSearch implements FurtherSearch {
     const batches = { start: this.#next, runs: Infinity, window: this.plan.window, begin, take }
     this.#interrupted = await consumeBatches(batches, stop)
     return found
-  }
-
-  #countWorld({ nodes, operations, faults }: WorldSize): void {
-    const largest = this.#largest
-    this.#count++
-    this.#largest = {
-      nodes: Math.max(largest.nodes, nodes),
-      operations: Math.max(largest.operations, operations),
-      faults: Math.max(largest.faults, faults),
-    }
   }
 
   /** Shrinks the world of a failure, and has the ordinary check confirm it. Its property is then not judged again. */
@@ -161,7 +150,8 @@ export class WorldSearch implements FurtherSearch {
     const { config, seed, path, property, smallest, isSharedByBase } = 'answer' in result ? result.answer : unshrunk
     const { reproduction } = this.plan
     const target = this.#targetIn(config, property)
-    const checked = target && (await checkWorld(target, { ...reproduction, seed, start: path }, false))
+    const checked =
+      target && (await checkWorld(withTimeOfRun(target, path), { ...reproduction, seed, start: path }, false))
     // A stop must not turn a failure into a pass, so the check that it interrupted stands, with the verdict `unknown`.
     if (checked === undefined || (!hasFinding(checked) && stop.reason() === undefined)) return
     this.findings.close(this.#checked.filter(({ name }) => (property ?? name) === name))
