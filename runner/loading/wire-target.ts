@@ -41,13 +41,14 @@ export function wireTarget(
   faults: FaultBudgets,
   scheduler = schedulerDefault.name,
 ): WireTarget {
-  const { reference, config, workload, stream, copy, properties, isWorld } = target
+  const { reference, config, workload, lastTick, stream, copy, properties, isWorld } = target
   return {
     reference,
     config,
     faults: applicableFaults(target, faults),
     ...(workload && { workload }),
     ...(isWorld && { isWorld }),
+    ...(lastTick && { lastTick }),
     ...(stream && { stream }),
     ...(copy && { copy }),
     scheduler,

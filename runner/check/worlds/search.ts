@@ -3,12 +3,13 @@
  * handed to an ordinary check, which produces the counterexample. Results are consumed in the order of the worlds, and the limits
  * are counts, so the outcome is the same for any number of workers.
  */
-import type { WorldFailure, WorldResult, WorldSize } from '../../../explore/vary/index.js'
+import { joinExtents, NO_WORLDS, type WorldFailure, type WorldResult } from '../../../explore/vary/index.js'
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, ModelError } from '../../../kernel/index.js'
 import { buildCluster } from '../../../kernel/system/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { WithComparedSteps } from '../../change/compared-steps.js'
+import { withTimeOfRun } from '../../loading/leaping-target.js'
 import type { Target } from '../../loading/targets.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import { reportPhase } from '../../platform/activity/index.js'
@@ -43,8 +44,7 @@ export class WorldSearch implements FurtherSearch {
   #hasDiffered = false
   #next = 0
   #work = 0
-  #count = 0
-  #largest: WorldSize = { nodes: 0, operations: 0, faults: 0 }
+  #extent = NO_WORLDS
 
   constructor(
     private readonly configs: readonly Target[],
@@ -81,8 +81,7 @@ export class WorldSearch implements FurtherSearch {
   get outcome(): WorldsOutcome | undefined {
     const [generated, interrupted] = [this.#next, this.#interrupted]
     if (this.findings.failure !== undefined || (generated === 0 && interrupted === undefined)) return undefined
-    const seen = { count: this.#count, largest: this.#largest, hasDiffered: this.#hasDiffered }
-    return { ...seen, generated, interrupted, advice: this.findings.advice }
+    return { ...this.#extent, hasDiffered: this.#hasDiffered, generated, interrupted, advice: this.findings.advice }
   }
 
   addTo(outcome: TargetOutcome): TargetOutcome {
@@ -134,18 +133,11 @@ export class WorldSearch implements FurtherSearch {
     return found
   }
 
-  #accept({ work, size, comparedSteps }: WorldResult & WithComparedSteps): void {
+  #accept({ work, extent, comparedSteps }: WorldResult & WithComparedSteps): void {
     this.#hasDiffered ||= Boolean(comparedSteps?.differing.length)
     this.#next++
     this.#work += work
-    if (size === undefined) return
-    const largest = this.#largest
-    this.#count++
-    this.#largest = {
-      nodes: Math.max(largest.nodes, size.nodes),
-      operations: Math.max(largest.operations, size.operations),
-      faults: Math.max(largest.faults, size.faults),
-    }
+    this.#extent = joinExtents(this.#extent, extent)
   }
 
   /**
@@ -177,7 +169,8 @@ export class WorldSearch implements FurtherSearch {
     const { config, seed, path, property, smallest, isSharedByBase } = shrunk ?? unshrunk
     const { reproduction } = this.plan
     const target = this.#targetIn(config, property)
-    const checked = target && (await confirmFailure(this.context, target, { ...reproduction, seed, start: path }))
+    const oneRun = { ...reproduction, seed, start: path }
+    const checked = target && (await confirmFailure(this.context, withTimeOfRun(target, path), oneRun))
     if (checked === undefined) return
     this.findings.close(this.#checked.filter(({ name }) => (property ?? name) === name))
     const world = { seed, path, depth: reproduction.depth, smallest, ...(isSharedByBase && { isSharedByBase }) }
