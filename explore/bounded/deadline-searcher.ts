@@ -65,8 +65,8 @@ export interface SearcherOptions {
   /** State limit of each search. */
   readonly states: number
   readonly seed: number
-  /** The names of the properties whose violation does not end the search for the others. A `sometimes` never ends it. */
-  readonly searchesPast: readonly string[]
+  /** The names of the properties whose violation ends the search for the others. */
+  readonly until: readonly string[]
   readonly modelFile: string | null
   readonly shouldStop: () => boolean
 }
@@ -104,8 +104,7 @@ export class DeadlineSearcher {
   }
 
   /** Whether a witness of this property ends the search for the others. */
-  readonly endsSearch = (property: AnyProperty): boolean =>
-    !isReachability(property) && !this.options.searchesPast.includes(property.name)
+  readonly endsSearch = (property: AnyProperty): boolean => this.options.until.includes(property.name)
 
   /** Looks for deadlines in random runs within the horizon, until their second half shows no new kind of step that reads the clock. */
   discover(stepsMax: number): readonly number[] {

@@ -6,28 +6,22 @@
 import { DEPTH_DEFAULT } from '../../explore/index.js'
 import type { Target } from '../loading/targets.js'
 import { wireTarget } from '../loading/wire-target.js'
-import { awaitJob } from '../workers/deadline.js'
-import type { WorkerPool } from '../workers/pool.js'
-import type { Stop } from '../workers/stop.js'
+import { type JobRunner, tryJob } from '../workers/deadline.js'
 import type { SamplingPlan } from './sampling-plan.js'
 
 const RUNS_MIN = 10
 const BATCH_RUNS = 3
 
 export async function withBackgroundBudgets(
-  pool: WorkerPool,
+  runner: JobRunner,
   target: Target,
   plan: SamplingPlan,
-  stop: Stop,
 ): Promise<SamplingPlan> {
   const { adaptsBudgets, runCosts, startCosts, startCost: usualCost = 1 } = target.protocol.definition.runtime ?? {}
   const startCost = startCosts?.get(target.config) ?? usualCost
   if (plan.defaults === undefined) return plan
   if (!adaptsBudgets) return scaleToStart(plan, startCost, runCosts?.get(target.config))
-  // An error is ignored here, because the first batch meets it again, and reports it.
-  const job = pool.run({ type: 'cost', target: wireTarget(target, plan.faults, plan.scheduler) }).catch(() => 1)
-  const result = await awaitJob(pool, job, stop)
-  const cost = 'answer' in result ? result.answer : 1
+  const cost = (await tryJob(runner, { type: 'cost', target: wireTarget(target, plan.faults, plan.scheduler) })) ?? 1
   return cost === 1
     ? scaleToStart(plan, startCost)
     : scaleBudgets(plan, Math.max(cost, Math.ceil(Math.sqrt(startCost))))

@@ -14,6 +14,9 @@ import { isPassProved, proofConditionOf } from './proof.js'
 import { isSkipped } from './skipped.js'
 import type { TargetOutcome } from './target-outcome.js'
 
+/** A quick check measures the costs in at most this many configurations of a suite. Each takes as long as its random runs. */
+const QUICK_MEASURED_MAX = 3
+
 /**
  * Leaves out the targets that failed or that a violation ended. Which of their jobs had finished by then depends on the
  * number of workers, and the report must not.
@@ -52,7 +55,9 @@ export async function withChanges(
   const failed = outcomes.filter(({ properties, error }) => error !== undefined || hasUnexpectedViolation(properties))
   if (checkPlan.sampling.goal.stopsAt === 'violation' && failed.length > 0) return [...outcomes]
   const isBrief = checkPlan.isTextOnly === true && !isVerbose()
+  const measuredMax = checkPlan.sampling.quick === undefined ? Infinity : QUICK_MEASURED_MAX
   const results: TargetOutcome[] = []
+  const measured: TargetOutcome[] = []
   for (const [position, outcome] of outcomes.entries()) {
     const { target, properties, searched, changeEffect } = outcome
     const isOfSuite = (other: TargetOutcome): boolean => other.target.suite === target.suite
@@ -62,11 +67,12 @@ export async function withChanges(
     )
     const hasCosts = results.some((other) => isOfSuite(other) && other.change?.costs.length)
     const mayHaveGained = proved.some(({ inherited }) => inherited?.status === 'not-violated')
-    const isNeedless =
-      outcome.world !== undefined || (isBrief && !mayHaveGained && (hasCosts || changeEffect?.difference === 'none'))
+    const isUnchanged = changeEffect?.difference === 'none'
+    const hasEnough = (isBrief && (hasCosts || isUnchanged)) || measured.filter(isOfSuite).length >= measuredMax
+    const isDue = outcome.world === undefined && !failed.some(isOfSuite) && (mayHaveGained || !hasEnough)
+    if (isDue && !isUnchanged) measured.push(outcome)
     const request = { target, faults: planned[position]?.plan.faults, proved }
-    const change = isNeedless || failed.some(isOfSuite) ? {} : await measureChange(pool, request, stop)
-    results.push({ ...outcome, ...change })
+    results.push({ ...outcome, ...(isDue && (await measureChange(pool, request, stop))) })
   }
   return results
 }

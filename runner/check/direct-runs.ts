@@ -9,9 +9,7 @@ import { isUntouchedCopy } from '../loading/copies.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
 import type { Target } from '../loading/targets.js'
 import { type WireTarget, wireTarget } from '../loading/wire-target.js'
-import { awaitJob } from '../workers/deadline.js'
-import type { WorkerPool } from '../workers/pool.js'
-import type { Stop } from '../workers/stop.js'
+import { awaitJob, type JobRunner } from '../workers/deadline.js'
 import { allProperties } from './target-outcome.js'
 
 declare module '../workers/messages.js' {
@@ -29,7 +27,7 @@ export const needsDirectRuns = (target: Target): boolean =>
 
 /** Returns `undefined` if the target needs no direct runs, or if the check is stopped before they end. */
 export async function runDirectly(
-  { pool, stop }: { readonly pool: WorkerPool; readonly stop: Stop },
+  { pool, stop }: JobRunner,
   target: Target & Pick<WireTarget, 'copy'>,
   faults: FaultBudgets,
   steps: number,
@@ -61,18 +59,3 @@ export function interruptedReport(properties: readonly { readonly name: string }
  */
 export const isMisjudged = (report: DirectReport | undefined, { name }: AnyProperty): boolean =>
   report?.doubts.some((doubt) => doubt.property === name && doubt.isMisjudged) === true
-
-/**
- * Returns the target without its misjudged properties. They are removed from both of its lists: `notSampled` has the
- * liveness properties, which are searched separately, and `properties` has the others.
- */
-export function withoutMisjudged(target: Target, report: DirectReport | undefined): Target {
-  const isKept = (property: AnyProperty): boolean => !isMisjudged(report, property)
-  if (allProperties(target).every(isKept)) return target
-  const { properties, notSampled } = target
-  return {
-    ...target,
-    properties: properties.filter(isKept),
-    ...(notSampled && { notSampled: notSampled.filter(isKept) }),
-  }
-}

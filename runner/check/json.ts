@@ -97,6 +97,7 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
     })),
     assumptions: checkAssumptions(outcome),
     ...(proofLimits && { proofLimits }),
+    ...(outcome.skipsDeadlines && { deadlinesSkipped: true }),
     ...(outcome.isCutShort && { stoppedEarly: true }),
     ...(isCutByViolation(outcome) && { endedByViolation: true }),
     // `steps` is a soft limit: no batch starts after it is reached.

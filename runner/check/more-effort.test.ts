@@ -23,7 +23,7 @@ function workOf(given: Partial<CheckFlags>): Record<string, number> {
     furtherStrategies: flags.quick ? 0 : (plan.guided?.furtherSteps ?? 0),
     lateRuns: Number(plan.hasLateRuns),
     afterScripts: flags.quick ? plan.scripts!.steps.first : plan.scripts!.steps.last,
-    deadlineRuns: flags.quick ? (plan.scaleRuns ?? plan.runs) : plan.runs,
+    ...BEYOND.deadlines.limitsAt(plan.scaleRuns ?? plan.runs),
     ...BEYOND.worlds.limitsAt(worlds.runs, 3),
     worldDepth: worlds.reproduction.depth,
     ...BEYOND.raisedBounds.limitsAt(worlds.runs),

@@ -7,6 +7,7 @@
  */
 import { createHash } from 'node:crypto'
 import { configName, expected, type Target } from '../loading/targets.js'
+import { allProperties } from './target-outcome.js'
 
 export function planDigest(targets: readonly Target[]): string {
   const described = targets.map((target) => [
@@ -14,10 +15,7 @@ export function planDigest(targets: readonly Target[]): string {
     configName(target),
     target.protocol.definition.configs,
     target.protocol.definition.runtime?.sourceDigest,
-    [...target.properties, ...(target.notSampled ?? []), ...(target.scripts ?? [])].map((property) => [
-      property.name,
-      expected(target, property),
-    ]),
+    [...allProperties(target), ...(target.scripts ?? [])].map((each) => [each.name, expected(target, each)]),
   ])
   const text = JSON.stringify(described, (_, value: unknown) => (typeof value === 'bigint' ? String(value) : value))
   return createHash('sha256').update(text).digest('hex')

@@ -16,7 +16,7 @@ export class ProgressCounter {
   /** Reports that nothing is done yet, so that a display can show the phase before the first run. */
   readonly start = (): void => this.#update({})
 
-  readonly addBatch = ({ runs, steps }: BatchResult): void =>
+  readonly addBatch = ({ runs, steps }: Pick<BatchResult, 'runs' | 'steps'>): void =>
     this.#update({ runs: this.#counts.runs! + runs, steps: this.#counts.steps! + steps })
 
   addFinished(): void {

@@ -64,6 +64,8 @@ export interface TargetOutput {
   readonly assumptions?: readonly Assumption[]
   /** What the clock's horizon and the bound on timeouts kept out of the proofs. Absent if nothing, or if no property is proved. */
   readonly proofLimits?: ProofLimits
+  /** Present if a quick check left the times beyond the horizon to the suite's first general configuration. */
+  readonly deadlinesSkipped?: true
   /** Present if a stop came before the searches had ended. A pass then rests on the runs, and on what was searched until then. */
   readonly stoppedEarly?: true
   /** Present if a violation, here or in another configuration, ended the searches, so that the passes of the other properties rest on less work. */

@@ -5,8 +5,7 @@
 import { addCode } from '../causes/add-code.js'
 import { addAdvice } from '../counterexamples/advice.js'
 import type { Target } from '../loading/targets.js'
-import type { WorkerPool } from '../workers/pool.js'
-import type { Stop } from '../workers/stop.js'
+import type { JobRunner } from '../workers/deadline.js'
 import { withBackgroundBudgets } from './background-budgets.js'
 import type { CheckInputs } from './check-state.js'
 import type { DetailSelector, ViolationsSoFar } from './early-violations.js'
@@ -23,9 +22,7 @@ import { type RoundResult, TargetCheck } from './target-check.js'
 import { ViolationQueue } from './violation-queue.js'
 
 /** What all targets of a check have in common. */
-export interface CheckSession {
-  readonly pool: WorkerPool
-  readonly stop: Stop
+export interface CheckSession extends JobRunner {
   readonly checkPlan: CheckPlan
   readonly progress: ProgressCounter
   readonly selectDetails: DetailSelector
@@ -81,7 +78,7 @@ export class ScheduledTarget {
   }
 
   async nextRound(): Promise<RoundResult> {
-    const { pool, stop, checkPlan, progress } = this.session
+    const { checkPlan, progress } = this.session
     const isFirstRound = this.#started === undefined
     this.#started ??= await this.#start()
     const { check, ownPlan, followsFirstSearch } = this.#started
@@ -92,7 +89,7 @@ export class ScheduledTarget {
     const { outcome, isFinished } = result
     if (this.skippedBy !== undefined) return result
     if (checkPlan.usesDatabase && (isFinished || endsCheck(plan.goal, outcome.properties)))
-      await storeUnshrunkRuns(pool, outcome, plan, stop)
+      await storeUnshrunkRuns(this.session, outcome, plan)
     const advised = { ...outcome, ...(this.queue.advice && { advice: this.queue.advice }) }
     if (!isFinished) return { ...result, outcome: advised }
     const final = await this.#withDetails(advised)
@@ -108,7 +105,7 @@ export class ScheduledTarget {
     // A first search that ended at a finding left the rest of its work undone. That is harmless if the finding was confirmed, since the
     // model has failed then. If it was not, this target must make up for that work with its own searches.
     const followsFirstSearch = first !== undefined && (first.end === 'spent' || this.hasModelFailed)
-    const ownPlan = await withBackgroundBudgets(pool, target, this.#plan, stop)
+    const ownPlan = await withBackgroundBudgets(session, target, this.#plan)
     const isListed = checkPlan.groups.some((group) => isListedGroup(group, checkPlan) && group.targets.includes(target))
     const inputs: CheckInputs = {
       pool,

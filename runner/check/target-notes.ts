@@ -33,6 +33,8 @@ export interface TargetNotes {
   readonly scopes?: Omit<ScopeProofs, 'facts'> & { readonly idle: IdleDeliveries | undefined }
   /** The searches past the deadlines beyond the clock's horizon. */
   readonly laterSearches?: readonly DeadlineSearch[]
+  /** Set if a quick check left them to another configuration. */
+  readonly skipsDeadlines?: true
   /** The number of further streams of random values that were tried. */
   readonly otherStreams?: number
   /** The outcomes of choices that fairness forced. The report lists them among the assumptions of a liveness property. */

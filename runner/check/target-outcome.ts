@@ -101,6 +101,13 @@ export const uncountedFailuresOf = (searched: {
 
 export const allProperties = ({ properties, notSampled = [] }: Target): AnyProperty[] => [...properties, ...notSampled]
 
+/** The target with only some of its properties, in both of its lists. */
+export const keepProperties = (target: Target, isKept: (property: AnyProperty) => boolean): Target => ({
+  ...target,
+  properties: target.properties.filter(isKept),
+  ...(target.notSampled && { notSampled: target.notSampled.filter(isKept) }),
+})
+
 /** The fields of an outcome, other than its verdicts, for a target that no phase has worked on. */
 export const noWork = (target: Target): Omit<TargetOutcome, keyof TargetVerdicts> => ({
   ...{ target, runs: 0, steps: 0, coverage: undefined },

@@ -11,7 +11,6 @@
 import type { PropertyVerdict } from '../../explore/index.js'
 import type { UnsupportedProperty } from '../../explore/verdicts/unexercised/index.js'
 import { implementationOf, ModelError } from '../../kernel/index.js'
-import type { AnyProperty } from '../../properties/index.js'
 import type { Target } from '../loading/targets.js'
 import { allProperties } from './target-outcome.js'
 
@@ -25,16 +24,6 @@ export function unsupportedBy(error: unknown, target: Target): UnsupportedProper
   const all = allProperties(target)
   const property = all.find((each) => each.name === name)
   return property?.isOptional && all.length > 1 && name !== target.caughtBy ? { property, needs } : undefined
-}
-
-export function withoutUnsupported(target: Target, unsupported: readonly UnsupportedProperty[]): Target {
-  const isKept = (each: AnyProperty): boolean => !unsupported.some(({ property }) => property === each)
-  const { properties, notSampled } = target
-  return {
-    ...target,
-    properties: properties.filter(isKept),
-    ...(notSampled && { notSampled: notSampled.filter(isKept) }),
-  }
 }
 
 /** The optional properties that passed only because the mapping never produced the message that they are about. */

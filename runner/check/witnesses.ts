@@ -6,12 +6,13 @@
 
 import { consistencyLevels, impliesConsistency } from '../../checkers/consistency/index.js'
 import { implies, isolationLevels } from '../../checkers/isolation/levels/index.js'
+import { getOrInsert } from '../../kernel/base/index.js'
 import { isReachability, isScript } from '../../kernel/base/property-kinds/index.js'
 import { levelsAmong } from '../../properties/oracles/lattices/index.js'
 import type { Trace } from '../../traces/index.js'
 import { wireTarget } from '../loading/wire-target.js'
 import { optionalPart } from '../platform/optional-part.js'
-import { awaitJob, SHRINK_GRACE } from '../workers/deadline.js'
+import { answerTo, SHRINK_GRACE } from '../workers/deadline.js'
 import type { Job } from '../workers/messages.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
@@ -51,15 +52,14 @@ export async function witnessesOf(
         verdict === 'valid'
           ? { type: 'witness', target: wire, request: { ...request, run } }
           : { type: 'counterexample', target: wire, request: { ...request, run: run!, proofStates: 0, workers: 1 } }
-      const answer = optionalPart(`the page of '${name}'`, awaitJob(pool, pool.run(job), stop, SHRINK_GRACE))
-      return [answer.then((result) => ({ outcome, name, result }))]
+      const answer = optionalPart(`the page of '${name}'`, answerTo({ pool, stop }, job, SHRINK_GRACE))
+      return [answer.then((trace) => ({ outcome, name, trace }))]
     })
   })
   const found = new Map<TargetOutcome, Map<string, Trace>>()
   const add = (outcome: TargetOutcome, name: string, trace: Trace): void =>
-    void found.set(outcome, (found.get(outcome) ?? new Map<string, Trace>()).set(name, trace))
-  for (const { outcome, name, result } of await Promise.all(jobs))
-    if (result !== undefined && 'answer' in result && result.answer !== null) add(outcome, name, result.answer)
+    void getOrInsert(found, outcome, () => new Map()).set(name, trace)
+  for (const { outcome, name, trace } of await Promise.all(jobs)) if (trace) add(outcome, name, trace)
   for (const outcome of outcomes)
     for (const { name } of outcome.target.scripts ?? []) {
       const { verdict, trace } = outcome.ledger.about(name).script ?? {}

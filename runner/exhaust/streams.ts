@@ -14,6 +14,6 @@ export const checkStreamsByDefault: SharedPhase = {
     const { target, plan, inputs } = state
     const flags = { seed: plan.seed, faults: plan.faults, workers: 1 } as CheckFlags
     const usual = largestPlan(flags, [{ targets: [target], isWholeSuite: false }], false)
-    await checkStreams(state, await withBackgroundBudgets(inputs.pool, target, usual, inputs.stop))
+    await checkStreams(state, await withBackgroundBudgets(inputs, target, usual))
   },
 }

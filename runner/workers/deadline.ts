@@ -56,6 +56,12 @@ export async function answerTo<T extends Job['type']>(
   return 'answer' in result ? result.answer : undefined
 }
 
+/** The same for a job that only prepares or saves work. Its error is ignored too, because that work meets it again, and reports it. */
+export const tryJob = <T extends Job['type']>(
+  runner: JobRunner,
+  job: Job & { type: T },
+): Promise<Answers[T] | undefined> => answerTo<T>(runner, job).catch(() => undefined)
+
 const delay = (ms: number): Promise<void> =>
   new Promise((settle) => {
     // A browser's timer is a number, and keeps nothing alive.

@@ -180,7 +180,7 @@ export class Rechecker {
     if ((lastTickOf(trace) ?? 0) <= (this.#system.cluster.declaredHorizon ?? Infinity)) return false
     const { shouldStop = () => false } = this.options
     const effort = { states: this.budget.usual.states, steps: LATER_STEPS, seed: trace.origin.seed ?? 1 }
-    const options = { ...effort, searchesPast: [], modelFile: null, shouldStop }
+    const options = { ...effort, until: [property.name], modelFile: null, shouldStop }
     return (
       searchPastDeadlines(this.suite.protocol, [property], { ...this.scenario, config }, options).witnesses.length > 0
     )

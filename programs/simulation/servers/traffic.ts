@@ -2,7 +2,7 @@
 import type { ServerTraffic, State, System } from '../../../kernel/index.js'
 import { type Reaction, STIMULUS, stimulusKind, stimulusOperand } from '../../../kernel/system/index.js'
 
-/** A server's `details` repeat its statements for the renderers that show every step alike. */
+/** `details` has the statements and rows of `traffic` as lines of text, for the renderers that know nothing of servers. */
 export function annotateTraffic(
   system: System,
   state: State,

@@ -12,7 +12,7 @@ import { catalogue } from '../../catalogue.js'
 import type { AnyProperty, Suite } from '../../index.js'
 import { expectationIn, propertiesFor } from '../../kinds/suite.js'
 
-const OPTIONS = { states: 10_000, steps: 4_000, seed: 1, searchesPast: [], modelFile: null, shouldStop: () => false }
+const OPTIONS = { states: 10_000, steps: 4_000, seed: 1, until: [], modelFile: null, shouldStop: () => false }
 
 const configurations = catalogue
   .filter(({ protocol }) => protocol.definition.clock !== undefined)

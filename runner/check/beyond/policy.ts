@@ -2,10 +2,13 @@
  * The policy of the searches that go beyond the declared scope. Named configurations are small so that they can be searched, and a
  * design must also hold at other sizes (`worlds`), after more retries (`raisedBounds`), and at later times (`deadlines`).
  */
-import { isLiveness, isReachability } from '../../../kernel/base/property-kinds/index.js'
-import { catchModelError, modelKind } from '../../../kernel/index.js'
+import { isLiveness, isReachability, isSafety } from '../../../kernel/base/property-kinds/index.js'
+import { catchModelError, isShipped, modelKind, predicateOf } from '../../../kernel/index.js'
 import { type AnyProperty, propertiesFor, type Suite } from '../../../properties/index.js'
-import { expected, type Target } from '../../loading/targets.js'
+import { isLimitedToHorizon } from '../../../properties/internal.js'
+import { needsComparison } from '../../counterexamples/inherited.js'
+import { isUntouchedCopy } from '../../loading/copies.js'
+import { expected, isGeneral, type Target } from '../../loading/targets.js'
 import { limitAt, PHASE_BUDGETS } from '../budgets.js'
 import { needsDirectRuns } from '../direct-runs.js'
 
@@ -61,7 +64,43 @@ export const BEYOND = {
     }),
     counts: countsUnlessBaseFails,
   },
+  deadlines: {
+    // A program has its horizon built in. An untouched copy is a shipped protocol, whose later times our own tests search.
+    appliesTo: ({ protocol: { definition }, suite, reference }) =>
+      definition.clock !== undefined && definition.runtime === undefined && !isUntouchedCopy(suite, reference.file),
+    // Its facts enter the ledger of the configuration itself, so it is a closing phase there (`phases/deadlines.ts`).
+    turns: [],
+    limitsAt: (runs) => ({
+      states: PHASE_BUDGETS.deadlineStates.default,
+      steps: limitAt(runs, PHASE_BUDGETS.deadlineRuns),
+    }),
+    counts({ target, property }) {
+      if (property === undefined) return true
+      if (target.caughtBy !== null) return property.name === target.caughtBy
+      const isLimited = isLimitedToHorizon(property) && expected(target, property) === 'holds'
+      // The base of a changed model is compared only within the horizon.
+      return !needsComparison(target, property.name) && !isLimited
+    },
+  },
 } satisfies Record<string, Policy>
+
+/** Whether the property is searched beyond the horizon. A shipped one of a shipped protocol is left to our own tests. */
+export const isJudgedPastHorizon = (target: Target, property: AnyProperty): boolean =>
+  BEYOND.deadlines.appliesTo(target) &&
+  (isSafety(property) || isReachability(property)) &&
+  !(isShipped(target.protocol) && isShipped(predicateOf(property))) &&
+  BEYOND.deadlines.counts({ target, property })
+
+/**
+ * Whether a quick check may leave the deadlines of the target to the first general configuration of its suite, which repeats most of
+ * its behaviour. Smaller shares for all would save little, since each needs a run at every scale of time.
+ */
+export function hasStandInForDeadlines(target: Target, checked: readonly Target[]): boolean {
+  const generals = checked.filter((each) => each.suite === target.suite && each.caughtBy === null && isGeneral(each))
+  const isSearched = (each: Target): boolean =>
+    each.properties.some((property) => isSafety(property) && isJudgedPastHorizon(each, property))
+  return (generals.find(isSearched) ?? target) !== target
+}
 
 /** A world is made from the declared fields. A long run of real code would cost too much. */
 export function allowsWorlds({ protocol, worlds }: Suite): boolean {

@@ -10,7 +10,7 @@ import { type Divergence, type SideName, withSidesSwapped } from '../../../trace
 import { literalExplanation } from '../../../traces/explanation/index.js'
 import { divergenceSentence } from '../../../traces/render/compare/index.js'
 import { configName } from '../../loading/targets.js'
-import { awaitJob, consumeBatches, SHRINK_GRACE } from '../../workers/deadline.js'
+import { answerTo, consumeBatches, SHRINK_GRACE } from '../../workers/deadline.js'
 import type { WorkerPool } from '../../workers/pool.js'
 import type { Stop } from '../../workers/stop.js'
 import type { ComparisonPlan, OmittedConfig } from './plan.js'
@@ -57,8 +57,8 @@ export async function compareConfigs(pool: WorkerPool, plan: ComparisonPlan, sto
     if (compared.at(-1)!.verdict === 'invalid') break
     const pair = { ...plan.pair, config }
     // After a stop, `compareRuns` starts nothing, and returns `unknown` with the reason.
-    const asked = stop.reason() === undefined && (await awaitJob(pool, pool.run({ type: 'comparable', pair }), stop))
-    if (asked && 'answer' in asked && !asked.answer.isComparable) omitted.push({ config, reason: 'different' })
+    const asked = stop.reason() === undefined && (await answerTo({ pool, stop }, { type: 'comparable', pair }))
+    if (asked && !asked.isComparable) omitted.push({ config, reason: 'different' })
     else compared.push(await compareRuns(pool, { ...plan, pair, runs: plan.further.runs }, stop))
   }
   const firstWith = (wanted: Verdict) => compared.find(({ verdict }) => verdict === wanted)
@@ -86,14 +86,9 @@ async function compareRuns(pool: WorkerPool, plan: ComparisonPlan, stop: Stop): 
     errors: plan.errorBudgetIn(pair.config),
   }
   if (found) {
-    const job = pool.run({ type: 'divergence', pair, request: { seed, depth, ...found } })
-    const shrunk = await awaitJob(pool, job, stop, SHRINK_GRACE)
-    return {
-      ...common,
-      verdict: 'invalid',
-      found,
-      ...('answer' in shrunk ? { divergence: withExplanation(shrunk.answer, plan) } : {}),
-    }
+    const request = { seed, depth, ...found }
+    const shrunk = await answerTo({ pool, stop }, { type: 'divergence', pair, request }, SHRINK_GRACE)
+    return { ...common, verdict: 'invalid', found, ...(shrunk && { divergence: withExplanation(shrunk, plan) }) }
   }
   const reason = interrupted ?? (common.steps === 0 ? NO_STEP : undefined)
   return reason === undefined ? { ...common, verdict: 'valid' } : { ...common, verdict: 'unknown', reason }

@@ -13,7 +13,7 @@ import { isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.
 import { modelKind } from '../../../kernel/index.js'
 import { propertiesFor } from '../../../properties/index.js'
 import type { WireTarget } from '../../loading/wire-target.js'
-import { awaitJob } from '../../workers/deadline.js'
+import { tryJob } from '../../workers/deadline.js'
 import type { CheckPhase } from '../check-state.js'
 import { withDepth } from '../run-length.js'
 
@@ -49,20 +49,10 @@ export const deepenRuns: CheckPhase = {
     if (!modelKind(target.protocol).hasNetwork) return
     const { growthMax, shortShare } = LIMITS[target.protocol.definition.runtime === undefined ? 'model' : 'realCode']
     state.announce('choosing the depth')
-    const job = inputs.pool.run({
-      type: 'deepen',
-      target: state.wire,
-      properties,
-      request: { seed: plan.seed, depth: plan.depth, depthMax: plan.depth * growthMax, shortShare },
-    })
-    // The runs meet the same error, and can tell which of them it belongs to.
-    const result = await awaitJob(
-      inputs.pool,
-      job.catch(() => undefined),
-      inputs.stop,
-    )
-    if (!('answer' in result) || result.answer === undefined) return
-    const { depth, isEndless } = result.answer
+    const request = { seed: plan.seed, depth: plan.depth, depthMax: plan.depth * growthMax, shortShare }
+    const deepening = await tryJob(inputs, { type: 'deepen', target: state.wire, properties, request })
+    if (deepening === undefined) return
+    const { depth, isEndless } = deepening
     if (isEndless) evidence.isEndless = true
     if (depth === plan.depth) return
     evidence.depth = depth

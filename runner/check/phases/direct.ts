@@ -13,11 +13,11 @@ import type { LedgerFact } from '../../../explore/verdicts/ledger/index.js'
 import { standingSuspicions } from '../../../kernel/guards/index.js'
 import { PHASE_BUDGETS } from '../budgets.js'
 import type { SharedPhase, SharedState } from '../check-state.js'
-import { interruptedReport, isMisjudged, needsDirectRuns, runDirectly, withoutMisjudged } from '../direct-runs.js'
+import { interruptedReport, isMisjudged, needsDirectRuns, runDirectly } from '../direct-runs.js'
 import { hasUnexpectedViolation } from '../goal.js'
-import { allProperties } from '../target-outcome.js'
-import { findBudgets } from './fault-budgets.js'
+import { allProperties, keepProperties } from '../target-outcome.js'
 import { phaseMemory } from './memory.js'
+import { findBudgets } from './runs.js'
 
 const { quick: QUICK_STEPS, default: FULL_STEPS } = PHASE_BUDGETS.direct
 
@@ -43,7 +43,7 @@ async function openWithDirectRuns(state: SharedState, steps: number): Promise<vo
   if (!needsDirectRuns(state.target)) return
   memoryOf(state).steps = 0
   await extendDirectRuns(state, steps)
-  state.restrictTo(withoutMisjudged(state.target, state.evidence.direct))
+  state.restrictTo(keepProperties(state.target, (each) => !isMisjudged(state.evidence.direct, each)))
 }
 
 /**
@@ -114,7 +114,7 @@ export const addDirectDoubts: SharedPhase = {
 }
 
 /** Only the target's own work can clear a suspicion, so that no verdict depends on which other configurations are checked. */
-function factsOfSuspicions(state: SharedState): LedgerFact[] {
+export function factsOfSuspicions(state: SharedState): LedgerFact[] {
   const { diagnostics, searched, laterSearches = [] } = state.outcome()
   const later = laterSearches.map(({ facts }) => ({ suspicions: [], facts }))
   return standingSuspicions([diagnostics, searched?.requested.diagnostics, ...later]).flatMap(

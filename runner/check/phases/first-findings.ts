@@ -9,7 +9,7 @@
  * misjudge. It precedes all searches, so that the counterexample is printed without waiting for them.
  */
 import { errorFact } from '../../../explore/verdicts/ledger/index.js'
-import { awaitJob, SHRINK_GRACE } from '../../workers/deadline.js'
+import { answerTo, SHRINK_GRACE } from '../../workers/deadline.js'
 import type { CheckPhase } from '../check-state.js'
 import { promisedProperties } from './runs.js'
 
@@ -19,9 +19,8 @@ export const confirmFirstFindings: CheckPhase = {
     const properties = promisedProperties(state).map(({ name }) => name)
     for (const path of inputs.firstFindings ?? []) {
       try {
-        const job = inputs.pool.run({ type: 'confirmFirstFinding', target: wire, properties, path })
-        const result = await awaitJob(inputs.pool, job, inputs.stop, SHRINK_GRACE)
-        for (const { property, threw } of 'answer' in result ? result.answer : []) {
+        const job = { type: 'confirmFirstFinding', target: wire, properties, path } as const
+        for (const { property, threw } of (await answerTo(inputs, job, SHRINK_GRACE)) ?? []) {
           const origin = threw === undefined ? {} : { reason: threw }
           if (!ledger.hasWitness(property))
             ledger.add({ type: 'witness', property, source: 'first', verdict: 'invalid', origin, path })

@@ -17,7 +17,7 @@ import { noProgressVerdict } from '../../../explore/liveness/progress/index.js'
 import type { LedgerFact } from '../../../explore/verdicts/ledger/index.js'
 import { modelKind } from '../../../kernel/index.js'
 import { expected } from '../../loading/targets.js'
-import { awaitJob } from '../../workers/deadline.js'
+import { answerTo } from '../../workers/deadline.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
 import { decisiveAmong, needsVerdict } from '../goal.js'
 import { GuidedProgress } from '../guided/progress.js'
@@ -54,7 +54,6 @@ const witnessOf = (property: string, run: number): LedgerFact => ({
 /** Examines the runs that this round has added. */
 async function continueRuns(state: CheckState): Promise<void> {
   const { target, ledger, evidence, round } = state
-  const { pool, stop } = state.inputs
   const { seed, start, depth, quickShare = 1 } = round
   const properties = openLiveness(state)
   const done = memoryOf(state).offeredRuns
@@ -91,10 +90,10 @@ async function continueRuns(state: CheckState): Promise<void> {
     unjudgedFrom: start + (round.stepsMax === undefined ? state.runs.runs : round.runs),
   }
   state.announce('liveness in runs', { done, total: round.runs })
-  const result = await awaitJob(pool, pool.run({ type: 'lassos', target: state.wire, properties, request }), stop)
-  if (!('answer' in result)) return
+  const answer = await answerTo(state.inputs, { type: 'lassos', target: state.wire, properties, request })
+  if (answer === undefined) return
   memoryOf(state).offeredRuns = round.runs
-  for (const finding of result.answer.findings) {
+  for (const finding of answer.findings) {
     ledger.add(...factsOf(finding, untested.includes(finding.property), state))
     state.noteForcedOutcomes(finding)
   }

@@ -25,7 +25,7 @@ import { boundedSearchPlan } from '../../exhaust/plan.js'
 import { type SearchResult, searchTarget } from '../../exhaust/search.js'
 import { expected, type Target } from '../../loading/targets.js'
 import { wireTarget } from '../../loading/wire-target.js'
-import { awaitJob } from '../../workers/deadline.js'
+import { answerTo, tryJob } from '../../workers/deadline.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
 import { needsVerdict } from '../goal.js'
 
@@ -69,22 +69,10 @@ async function stateLimitOf(state: CheckState, open: readonly AnyProperty[]): Pr
  * Measures a configuration that has had no search for safety violations, by making one that checks only assertions.
  * That search uses reductions, so it costs much less than trying the liveness search with the whole limit.
  */
-async function countStates({ inputs: { pool, stop }, wire, round }: CheckState): Promise<RequestedSearch | undefined> {
+async function countStates({ inputs, wire, round }: CheckState): Promise<RequestedSearch | undefined> {
   const target = { ...wire, properties: [ASSERTIONS_HOLD] }
-  const job = pool.run({
-    type: 'bounded',
-    target,
-    states: round.searchStates,
-    restrictionStates: 0,
-    skipsSymbolic: true,
-  })
-  // An error is ignored here. If it matters to liveness, the liveness search meets it too, and reports it.
-  const result = await awaitJob(
-    pool,
-    job.catch(() => null),
-    stop,
-  )
-  return 'answer' in result ? result.answer?.requested : undefined
+  const limits = { states: round.searchStates, restrictionStates: 0, skipsSymbolic: true }
+  return (await tryJob(inputs, { type: 'bounded', target, ...limits }))?.requested
 }
 
 /** Raises the limit for the properties that neither the search nor the runs have put to the test. */
@@ -202,8 +190,7 @@ async function searchWithoutDelays(state: CheckState, open: readonly AnyProperty
  * violation that is found there counts only if a worker confirms it in the requested configuration.
  */
 async function searchDeclared(state: CheckState, open: readonly AnyProperty[], states: number): Promise<void> {
-  const { target, ledger } = state
-  const { pool, stop } = state.inputs
+  const { target, ledger, inputs } = state
   const { suite, protocol, config } = target
   const bug = suite.variants.find((variant) => variant.protocol === protocol)
   for (const exhaustive of [...(bug?.exhaustive ?? []), ...suite.exhaustive]) {
@@ -217,8 +204,7 @@ async function searchDeclared(state: CheckState, open: readonly AnyProperty[], s
       if (fact.type !== 'witness' || fact.trace === undefined) continue
       const { property, trace } = fact
       const wire = { ...wireTarget(target, state.plan.faults), properties: [property] }
-      const result = await awaitJob(pool, pool.run({ type: 'confirm', target: wire, trace }), stop)
-      if ('answer' in result && result.answer) ledger.add(fact)
+      if (await answerTo(inputs, { type: 'confirm', target: wire, trace })) ledger.add(fact)
       else state.noteUnconfirmedLiveness({ property, config: exhaustive.name })
     }
   }

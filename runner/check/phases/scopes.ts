@@ -12,23 +12,17 @@
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { modelKind } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
-import { awaitJob, SHRINK_GRACE } from '../../workers/deadline.js'
+import { answerTo, SHRINK_GRACE } from '../../workers/deadline.js'
 import type { CheckPhase } from '../check-state.js'
 import { breaksContract } from '../goal.js'
 import { promisedProperties } from './runs.js'
 
 export const proveSmallerScopes: CheckPhase = {
   async run(state) {
-    const { target, round, evidence, wire, ledger } = state
-    const { pool, stop } = state.inputs
+    const { target, round, evidence, wire, ledger, inputs } = state
     const { scopeStates: states = 0 } = round
-    if (
-      !round.isLast ||
-      states === 0 ||
-      evidence.searched?.requested.isComplete !== false ||
-      stop.reason() !== undefined
-    )
-      return
+    const isTooLarge = evidence.searched?.requested.isComplete === false
+    if (!round.isLast || states === 0 || !isTooLarge || inputs.stop.reason() !== undefined) return
     if (target.caughtBy !== null || !modelKind(target.protocol).hasFaults || breaksContract(state.verdicts())) return
     const passedAmong = (properties: readonly AnyProperty[]): string[] =>
       state.verdicts(properties).flatMap(({ name, verdict }) => (verdict === 'valid' ? name : []))
@@ -36,10 +30,9 @@ export const proveSmallerScopes: CheckPhase = {
     if (passed.length === 0) return
     const properties = [...passed, ...passedAmong(target.properties.filter(isReachability))]
     state.announce('proofs of smaller scopes')
-    const job = pool.run({ type: 'scopes', target: { ...wire, properties }, states })
-    const result = await awaitJob(pool, job, stop, SHRINK_GRACE)
-    if ('lost' in result) return
-    const { facts, ...scopes } = result.answer
+    const answer = await answerTo(inputs, { type: 'scopes', target: { ...wire, properties }, states }, SHRINK_GRACE)
+    if (answer === undefined) return
+    const { facts, ...scopes } = answer
     state.note({ scopes })
     ledger.add(...facts)
   },

@@ -12,10 +12,10 @@
 import { timeOfScript } from '../../../explore/scripts/index.js'
 import { isSafety } from '../../../kernel/base/property-kinds/index.js'
 import type { AnyScript } from '../../../properties/internal.js'
-import { countsPastHorizon } from '../../deadlines/index.js'
 import { declaredHorizonOf } from '../../loading/declared-horizon.js'
 import { applicableScripts } from '../../loading/targets.js'
 import { continueInPool, followInPool, type ScriptContext, type ScriptPlan } from '../../scripts/index.js'
+import { BEYOND } from '../beyond/policy.js'
 import type { SharedPhase, SharedState } from '../check-state.js'
 import { breaksContract, decisiveAmong } from '../goal.js'
 import { phaseMemory } from './memory.js'
@@ -66,7 +66,9 @@ function openProperties({ target, ledger, isAnswered }: SharedState, script: Any
   const isLate = time !== undefined && time.lastTick > (declaredHorizonOf(target) ?? Infinity)
   return target.properties
     .filter((property) => isSafety(property) && (target.caughtBy ?? property.name) === property.name)
-    .filter((property) => (isLate ? countsPastHorizon(target, property) : !ledger.holdsEverywhere(property.name)))
+    .filter((property) =>
+      isLate ? BEYOND.deadlines.counts({ target, property }) : !ledger.holdsEverywhere(property.name),
+    )
     .map(({ name }) => name)
     .filter((name) => !ledger.hasWitness(name))
 }

@@ -14,10 +14,9 @@ import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { needsComparison } from '../../counterexamples/inherited.js'
 import { expected } from '../../loading/targets.js'
-import { optionalPart } from '../../platform/optional-part.js'
-import { awaitJob } from '../../workers/deadline.js'
+import { tryJob } from '../../workers/deadline.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
-import { addWitnesses, readWitnesses } from '../saved-failures/witness-files.js'
+import { readWitnesses, recordWitnesses } from '../saved-failures/witness-files.js'
 import { phaseMemory } from './memory.js'
 import { promisedProperties } from './runs.js'
 
@@ -39,20 +38,21 @@ function awaitedProperties({ inputs, target, evidence }: CheckState): AnyPropert
 
 export const replayWitnesses: CheckPhase = {
   async run(state) {
-    const { pool, stop } = state.inputs
     const awaited = awaitedProperties(state)
     const stored = awaited.length === 0 ? [] : [...readWitnesses(state.target)]
     const witnesses = new Map(stored.filter(([name]) => awaited.some((each) => each.name === name)))
     if (witnesses.size === 0) return
     const promised = promisedProperties(state).map(({ name }) => name)
     const compared = [...witnesses.keys()].filter((name) => needsComparison(state.target, name))
-    // An error is ignored here, since a damaged file may have caused it. If the model is at fault, the searches that
-    // follow report it.
-    const job = pool
-      .run({ type: 'replayWitnesses', target: state.wire, witnesses, promised, compared })
-      .catch(() => undefined)
-    const result = await awaitJob(pool, job, stop)
-    for (const fact of 'answer' in result ? (result.answer?.facts ?? []) : []) {
+    // A damaged file may cause an error too, and then counts as empty.
+    const answer = await tryJob(state.inputs, {
+      type: 'replayWitnesses',
+      target: state.wire,
+      witnesses,
+      promised,
+      compared,
+    })
+    for (const fact of answer?.facts ?? []) {
       if (promised.includes(fact.property)) pendingViolationsOf(state).push(fact)
       else state.ledger.add(fact)
     }
@@ -73,18 +73,10 @@ export const addStoredViolations: CheckPhase = {
 
 export const storeWitnesses: CheckPhase = {
   async run(state) {
-    const {
-      ledger,
-      wire,
-      plan: { seed, depth },
-      inputs: { pool, stop },
-    } = state
+    const { target, ledger, wire, plan, inputs } = state
     const facts = awaitedProperties(state)
       .flatMap(({ name }) => ledger.about(name).witness ?? [])
       .filter(({ source }) => source !== 'stored' && source !== 'comparison')
-    if (facts.length === 0 || stop.reason() !== undefined) return
-    const job = pool.run({ type: 'recordWitnesses', target: wire, facts, seed, depth })
-    const result = await optionalPart('the witnesses for the next check', awaitJob(pool, job, stop))
-    if (result !== undefined && 'answer' in result && result.answer.size > 0) addWitnesses(state.target, result.answer)
+    await recordWitnesses(inputs, target, { target: wire, facts, seed: plan.seed, depth: plan.depth })
   },
 }

@@ -9,14 +9,13 @@
  * streams. The phases after it must still compare and report its violations.
  */
 import { type LedgerFact, runPhases } from '../../../explore/verdicts/ledger/index.js'
-import { isLiveness } from '../../../kernel/base/property-kinds/index.js'
 import { ASSERTIONS_HOLD } from '../../../properties/internal.js'
 import { type CheckPhase, CheckState, type SharedState } from '../check-state.js'
 import { isSafetySettled } from '../proof.js'
 import type { SamplingPlan } from '../sampling-plan.js'
 import { mayDependOnStream } from '../streams/facts.js'
 import { streamPlans } from '../streams/plan.js'
-import { allProperties } from '../target-outcome.js'
+import { keepProperties } from '../target-outcome.js'
 import { traceFailedAssertion } from './assertion.js'
 import { searchWithinLimit } from './bounded.js'
 import { sampleLiveness } from './lassos.js'
@@ -48,10 +47,8 @@ export async function checkStreams(state: SharedState, plan: SamplingPlan): Prom
   const plans = streamPlans(target, plan)
   for (const [i, limits] of plans.entries()) {
     const stream = i + 1
-    const open = allProperties(target).filter(({ name }) => !ledger.hasWitness(name))
-    const [properties, notSampled] = [open.filter((each) => !isLiveness(each)), open.filter(isLiveness)]
     state.announce('other streams of random values', { done: i, total: plans.length })
-    const onStream = { ...target, properties, notSampled, stream }
+    const onStream = { ...keepProperties(target, ({ name }) => !ledger.hasWitness(name)), stream }
     const own = new CheckState({ pool, stop, target: onStream, plan: limits })
     own.isClosing = true
     await runPhases(STREAM_PHASES, own)

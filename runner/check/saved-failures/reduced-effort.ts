@@ -4,7 +4,7 @@
  */
 import { PROOF_STATES } from '../../../explore/index.js'
 import { lastTickOf, type Trace } from '../../../traces/index.js'
-import { isJudgedPastHorizon } from '../../deadlines/index.js'
+import { isJudgedPastHorizon } from '../beyond/policy.js'
 import { RUNS_DEFAULT } from '../options.js'
 import type { SamplingPlan } from '../sampling-plan.js'
 import type { TargetOutcome } from '../target-outcome.js'

@@ -8,10 +8,7 @@ import { isAssertionsProperty } from '../../../properties/internal.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import { relativeTo } from '../../platform/file-names.js'
 import { DATABASE_FOLDER } from '../../platform/files.js'
-import { optionalPart } from '../../platform/optional-part.js'
-import { awaitJob } from '../../workers/deadline.js'
-import type { WorkerPool } from '../../workers/pool.js'
-import type { Stop } from '../../workers/stop.js'
+import type { JobRunner } from '../../workers/deadline.js'
 import { isPassProved, isTargetProved, proofConditionOf } from '../proof.js'
 import type { SavedFailure } from '../result.js'
 import type { SamplingPlan } from '../sampling-plan.js'
@@ -19,7 +16,7 @@ import type { TargetOutcome } from '../target-outcome.js'
 import { modelFileOf, removeEntry, retireEntry, updateEntry } from './entries.js'
 import { type CheckEffort, reducedEffort } from './reduced-effort.js'
 import type { Rerun } from './rerun.js'
-import { addWitnesses } from './witness-files.js'
+import { recordWitnesses } from './witness-files.js'
 
 /**
  * Removes the entries whose violation is now expected, and rewrites those that still fail with their new traces. This
@@ -77,10 +74,9 @@ function checkResultOf(outcome: TargetOutcome, name: string): 'violated' | 'unde
  * The next check replays failures in the declared scenario, where the steps of such a trace may not reproduce the bug.
  */
 export async function storeUnshrunkRuns(
-  pool: WorkerPool,
+  runner: JobRunner,
   { target, properties, ledger, depth: deepened }: TargetOutcome,
   { seed, depth: planned, faults, scheduler }: SamplingPlan,
-  stop: Stop,
 ): Promise<void> {
   const facts = properties
     .filter(({ name, expected }) => expected === 'holds' && !isAssertionsProperty(target.suite, name))
@@ -88,10 +84,6 @@ export async function storeUnshrunkRuns(
     .filter(({ trace }) => trace?.workload !== undefined || trace?.config.instead !== undefined)
     // These runs are recorded on stream 0. That of another stream is repeated from the seed in its trace.
     .filter(({ trace }) => trace!.stream === undefined)
-  if (facts.length === 0 || stop.reason() !== undefined) return
   const wire = wireTarget(target, faults, scheduler)
-  const depth = deepened ?? planned
-  const job = pool.run({ type: 'recordWitnesses', target: wire, facts, seed, depth, areTracesSaved: true })
-  const result = await optionalPart('the runs for the next check', awaitJob(pool, job, stop))
-  if (result !== undefined && 'answer' in result && result.answer.size > 0) addWitnesses(target, result.answer)
+  await recordWitnesses(runner, target, { target: wire, facts, seed, depth: deepened ?? planned, areTracesSaved: true })
 }

@@ -12,7 +12,10 @@ import type { StoredRun } from '../../../explore/index.js'
 import { configName, type Target } from '../../loading/targets.js'
 import { fileNamePart, relativeTo } from '../../platform/file-names.js'
 import { DATABASE_FOLDER, writeText } from '../../platform/files.js'
+import { optionalPart } from '../../platform/optional-part.js'
 import { logVerbose } from '../../platform/verbose.js'
+import { answerTo, type JobRunner } from '../../workers/deadline.js'
+import type { Job } from '../../workers/messages.js'
 
 /** By property name. */
 export type StoredWitnesses = ReadonlyMap<string, StoredRun>
@@ -39,10 +42,17 @@ export function readWitnesses(target: Target): StoredWitnesses {
 }
 
 /**
- * Adds runs to the target's file. Those of other properties stay, since this check may have selected only some
- * properties.
+ * Has a worker turn facts into runs, and adds those to the target's file. The runs of other properties stay, since this check may have
+ * selected only some properties.
  */
-export function addWitnesses(target: Target, added: StoredWitnesses): void {
+export async function recordWitnesses(
+  runner: JobRunner,
+  target: Target,
+  job: Omit<Extract<Job, { type: 'recordWitnesses' }>, 'type'>,
+): Promise<void> {
+  if (job.facts.length === 0 || runner.stop.reason() !== undefined) return
+  const added = await optionalPart('the runs for the next check', answerTo(runner, { type: 'recordWitnesses', ...job }))
+  if (!added?.size) return
   const witnesses = [...new Map([...readWitnesses(target), ...added])]
   try {
     // No report shows these runs, so it is not known whether they hold a secret.

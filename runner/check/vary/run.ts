@@ -9,6 +9,7 @@ import type { RunSummary } from '../../summary/index.js'
 import type { WorkerPool } from '../../workers/pool.js'
 import { withinLimit } from '../../workers/within-limit.js'
 import type { CheckFlags } from '../options.js'
+import { ProgressCounter } from '../progress-counter.js'
 import { type CheckContext, checkContextOf } from '../report-context.js'
 import { type TargetOutcome, uncountedFailuresOf } from '../target-outcome.js'
 import { searchWorlds } from '../worlds/alone.js'
@@ -36,7 +37,7 @@ export function runVary(
   words: readonly string[],
   flags: CheckFlags,
   pool: WorkerPool,
-  { onProgress, onOutcome }: VaryObserver = {},
+  { onProgress = () => {}, onOutcome }: VaryObserver = {},
 ): Promise<VaryRun> {
   const makePlan = () => varyPlan(words, flags)
   return withinLimit(pool, words, flags, makePlan, async (plan, stop) => {
@@ -45,22 +46,17 @@ export function runVary(
     // The traces do not become saved failures. Those are replayed in the configurations of an ordinary check, and a
     // generated scenario is not among them.
     const save = traceSaver({ ...flags, isOverview: false, database: false })
-    const progress = { done: 0, total: plan.targets.length, runs: 0, steps: 0 }
-    const addScenario = ({ runs, steps }: { readonly runs: number; readonly steps: number }): void => {
-      progress.runs += runs
-      progress.steps += steps
-      onProgress?.({ ...progress })
-    }
+    const progress = new ProgressCounter(plan.targets.length, onProgress)
     const outcomes: VaryOutcome[] = []
     for (const target of plan.targets) {
-      const varied = await varyScenarios(pool, target, plan, stop, addScenario, new EffectWatch(pool, [target]))
+      const effects = new EffectWatch(pool, [target])
+      const varied = await varyScenarios(pool, target, plan, stop, progress.addBatch, effects)
       const getsWorlds = target.caughtBy === null && varied.failure === undefined && varied.interrupted === undefined
       const outcome = { ...varied, ...(getsWorlds && (await searchWorlds(pool, target.suite, plan, stop))) }
       for (const checked of [outcome.failure?.outcome, outcome.failedWorld, ...uncountedFailuresOf(outcome)])
         if (checked !== undefined) files.set(checked, save(checked))
       outcomes.push(outcome)
-      progress.done++
-      onProgress?.({ ...progress })
+      progress.addFinished()
       onOutcome?.(outcome, context)
     }
     return { context, outcomes, summary: summariseVary(outcomes, context) }

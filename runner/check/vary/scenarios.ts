@@ -17,12 +17,14 @@ import type { EffectWatch } from '../../change/index.js'
 import type { ChangeEffect } from '../../change/result.js'
 import { loadWarnings } from '../../loading/load-model.js'
 import { wireTarget } from '../../loading/wire-target.js'
-import { awaitJob, consumeBatches, SHRINK_GRACE } from '../../workers/deadline.js'
+import { answerTo, consumeBatches, SHRINK_GRACE } from '../../workers/deadline.js'
 import type { WorkerPool } from '../../workers/pool.js'
 import type { Stop } from '../../workers/stop.js'
-import { checkTargets } from '../check-targets.js'
+import { worldContextOf } from '../check-targets.js'
+import type { SamplingPlan } from '../sampling-plan.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import type { SearchedWorlds } from '../worlds/alone.js'
+import type { WorldContext } from '../worlds/findings.js'
 import type { VaryPlan, VaryTarget } from './plan.js'
 
 export interface ScenarioFailure extends ShrunkScenario {
@@ -82,36 +84,24 @@ export async function varyScenarios(
   }
   const index = start + results.indexOf(failed)
   const property = failed.verdicts.find(isUnexpected)?.name
-  const job = await awaitJob(pool, pool.run({ type: 'shrinkScenario', ...jobAt(index), property }), stop, SHRINK_GRACE)
-  const shrunk = ('answer' in job ? job.answer : null) ?? { result: failed, shrinks: 0 }
-  const outcome = await reproduce(pool, target, plan, shrunk.result, stop)
+  const answer = await answerTo({ pool, stop }, { type: 'shrinkScenario', ...jobAt(index), property }, SHRINK_GRACE)
+  const shrunk = answer ?? { result: failed, shrinks: 0 }
+  const outcome = await reproduce(worldContextOf({ pool, stop }), target, plan.reproduction.sampling, shrunk.result)
   return { target, summary, failure: { ...shrunk, index, outcome } }
 }
 
 /** Checks the violating run as the printed command does, which shrinks its schedule and rechecks the remedies. */
 async function reproduce(
-  pool: WorkerPool,
+  { checkWorld, stop }: WorldContext,
   varied: VaryTarget,
-  { reproduction }: VaryPlan,
+  oneRun: SamplingPlan,
   { scenario: { config, faults, workload }, seed, verdicts }: ScenarioResult,
-  stop: Stop,
 ): Promise<TargetOutcome | undefined> {
   const violated = verdicts.find(isUnexpected)
   if (violated === undefined || stop.reason() !== undefined) return undefined
   const properties = varied.properties.filter(({ name }) => name === violated.name)
   const target = { ...varied, config, properties, ...(workload && { workload }) }
-  const plan = {
-    ...reproduction,
-    groups: [{ targets: [target], isWholeSuite: false }],
-    sampling: {
-      ...reproduction.sampling,
-      seed,
-      start: violated.run!,
-      faults,
-      goal: { ...reproduction.sampling.goal, isSurvey: false },
-    },
-  }
-  const allDetails = () => ({ hasAdvice: () => true, hasCode: () => true })
-  const [outcome] = await checkTargets(pool, plan, stop, () => {}, allDetails)
-  return outcome!.counterexamples.size > 0 ? outcome : undefined
+  const plan = { ...oneRun, seed, start: violated.run!, faults, goal: { ...oneRun.goal, isSurvey: false } }
+  const outcome = await checkWorld(target, plan, false)
+  return outcome.counterexamples.size > 0 ? outcome : undefined
 }
