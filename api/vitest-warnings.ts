@@ -2,7 +2,7 @@
 import { summariseCheck, type TargetOutcome, uncountedFailuresOf } from '../runner/check/index.js'
 import { failedWorldText, programProofNotes, warningLines } from '../runner/check/wording/index.js'
 import { configName } from '../runner/loading/index.js'
-import { effectNotes } from '../runner/summary/index.js'
+import { effectNotes, skippedDeadlinesTexts } from '../runner/summary/index.js'
 import { findTitle } from '../traces/index.js'
 import type { SuiteChecks } from './vitest-checks.js'
 
@@ -16,6 +16,7 @@ export function closingLines(checks: SuiteChecks): string[] {
   return [
     ...warningLines(outcomes, settings.verbose === true),
     ...programProofNotes(outcomes),
+    ...skippedDeadlinesTexts(outcomes).map((text) => `note: not checked: ${text}`),
     ...warnings.map((text) => `warning: ${text}`),
   ]
 }

@@ -2,7 +2,6 @@
 
 import type { LivenessCut } from '../../explore/exhaustive/index.js'
 import { DEPTH_DEFAULT, schedulerDefault } from '../../explore/index.js'
-import { listText } from '../../kernel/base/index.js'
 import { isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
 import { isLiveness } from '../../properties/index.js'
 import { ASSERTIONS_HOLD } from '../../properties/internal.js'
@@ -36,7 +35,7 @@ import { laterStatesText } from '../../runner/deadlines/index.js'
 import { configName } from '../../runner/loading/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import { type FaultTrials, settingOf } from '../../runner/suggestions/index.js'
-import { unreachedConstantsTexts } from '../../runner/summary/index.js'
+import { skippedDeadlinesTexts, unreachedConstantsTexts } from '../../runner/summary/index.js'
 import { count, escapeInvisible } from '../../traces/render/index.js'
 import { coverageLines } from './coverage-text.js'
 import type { Extent } from './extent-text.js'
@@ -129,7 +128,7 @@ export function filesExtent(
     [
       ...settingsOf(own).map(({ what }) => what),
       ...(advises ? unsearchedStates(own) : []),
-      ...skippedDeadlines(own),
+      ...skippedDeadlinesTexts(own),
       ...limitedLiveness(own),
       ...cutRuns(own, context),
     ].join('; '),
@@ -246,12 +245,6 @@ function limitedLiveness(outcomes: readonly TargetOutcome[]): string[] {
   return limited.length === 0
     ? []
     : [`liveness beyond the limits of the search in ${count(limited.length, 'configuration')}`]
-}
-
-function skippedDeadlines(outcomes: readonly TargetOutcome[]): string[] {
-  const names = outcomes.flatMap(({ target, skipsDeadlines }) => (skipsDeadlines ? configName(target) : []))
-  const which = names.length > 3 ? `${count(names.length, 'configuration')}, such as ${names[0]}` : listText(names)
-  return names.length === 0 ? [] : [`deadlines and times beyond the horizon in ${which} (--quick)`]
 }
 
 function unsearchedStates(outcomes: readonly TargetOutcome[]): string[] {

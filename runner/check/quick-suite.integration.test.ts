@@ -39,7 +39,7 @@ const lease = protocol({
 export const checks = suite(lease, [always('one holder', ({ nodes, time }) => nodes.holder.filter(({ until }) => until > time).length <= 1)])
 `
 
-test('each configuration keeps its whole search past deadlines', async () => {
+test('without a general configuration, each keeps its whole search past deadlines', async () => {
   const cwd = dirname(fileWith(LEASE, 'lease.ts'))
   const { code, stdout } = await faultline('check lease.ts --quick --workers 1 --no-database', { cwd })
   expect([code, stdout]).toEqual([1, expect.stringContaining("lease (late) violates 'one holder'")])

@@ -1,3 +1,2 @@
-/** What lies beyond the bounds on time: the search past deadlines, and the limits that a proof states. */
-export { answerDeadlineJob } from './job.js'
+/** What a report says of the bounds on time: the limits of a proof, and the searches that went past them. */
 export { hasRunLater, laterStatesText, limitProof } from './proof-limits.js'

@@ -8,6 +8,7 @@ export type { OnlyLemmas } from './lemma-result.js'
 export { contractFirst, waiverAdvice } from './lemmas.js'
 export { areAsExpected, isHarmlessBug, outcomeIn, type PropertyOutcome, propertyStatus } from './outcome.js'
 export { type ProofLimits, proofLimitsText } from './proof-limits.js'
+export { skippedDeadlinesTexts } from './skipped-deadlines.js'
 export {
   type RunSummary,
   type Status,

@@ -1,4 +1,4 @@
-/** A quick check that violates only lemmas gives one configuration the next round. */
+/** A check that `--quick` or `--bail` would end after violating only lemmas gives one configuration the next round. */
 import { Record } from 'immutable'
 import { expect, test } from 'vitest'
 import { check } from '../../api/index.js'
@@ -51,6 +51,11 @@ const runsOf = async (...args: Parameters<typeof suiteWith>) =>
 test('the first unproved configuration gets it, and only if a lemma is violated', async () => {
   expect(await runsOf(true, 'c')).toEqual([100, 1_000, 100])
   expect(await runsOf(false, 'c')).toEqual([100, 100, 100])
+})
+
+test('with --bail it is taken at once, and the check then ends', async () => {
+  const { targets } = await check(suiteWith(true, 'c'), { bail: true, config: 'first', guided: 0, states: 0 })
+  expect(targets[0]).toMatchObject({ runs: 1_000, properties: [{ verdict: 'invalid' }, { cause: 'bail' }] })
 })
 
 test.each([

@@ -3,15 +3,11 @@ import { Record } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import { ScenarioSpace, WorldChecker, type WorldResult } from '../../explore/vary/index.js'
 import { isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
-import { protocolName, type ViewOf, vocabulary, vocabularyOf } from '../../kernel/index.js'
+import { type ViewOf, vocabulary, vocabularyOf } from '../../kernel/index.js'
 import { twoPhaseCommit } from '../../models/two-phase-commit/index.js'
 import { always, propertiesOf, type Suite, suite } from '../../properties/index.js'
 import type { WithComparedSteps } from '../../runner/change/compared-steps.js'
-import { CHECK_OPTIONS, runCheck } from '../../runner/check/index.js'
-import { createModelPool } from '../../runner/model-worker/index.js'
-import { withDefaults } from '../../runner/options/index.js'
-import { withEnvironment } from '../../runner/platform/index.js'
-import type { JobInterceptor } from '../../runner/workers/pool.js'
+import { checkInProcess, type JobWatch } from '../check-in-process.js'
 
 const { role, next, choose, complete, protocol, variant } = vocabulary<{
   role: 'counter'
@@ -47,31 +43,14 @@ const staysSmall = (options = {}) => always<View>('stays small', ({ nodes }) => 
 const missesFewerThan = (limit: number) =>
   always<View>('seldom misses', ({ nodes }) => nodes.counter[0]!.misses < limit)
 
-async function checkWith(checked: unknown, interceptor?: JobInterceptor, signal?: AbortSignal) {
-  const inMemory = { suite: checked as Suite, file: null }
-  const flags = withDefaults(CHECK_OPTIONS, { database: false, quick: true, runs: 20, workers: 1 })
-  const { outcomes, summary } = await withEnvironment({ inProcess: true, inMemory, ...(signal && { signal }) }, () =>
-    createModelPool(1).use((pool) => {
-      if (interceptor) pool.intercept(interceptor)
-      return runCheck([protocolName(inMemory.suite.protocol)], flags, pool)
-    }),
-  )
+async function checkWith(checked: object, watch?: JobWatch) {
+  const { outcomes, summary } = await checkInProcess(checked, { quick: true, runs: 20, workers: 1 }, watch)
   const [named, world] = outcomes
   return { status: summary.status, named: named!, world, violated: [...(world?.counterexamples.keys() ?? [])] }
 }
 
 test('a stop before the failure of a world is confirmed leaves no pass', async () => {
-  const interruption = new AbortController()
-  const stopAtShrinking: JobInterceptor = async (job, execute) => {
-    const answer = await execute()
-    if (job.type === 'shrinkWorld') interruption.abort()
-    return answer
-  }
-  const { status, named, world } = await checkWith(
-    suite(counting, [staysSmall()]),
-    stopAtShrinking,
-    interruption.signal,
-  )
+  const { status, named, world } = await checkWith(suite(counting, [staysSmall()]), { stopAfter: 'shrinkWorld' })
   expect([named.verdict, world?.verdict]).toEqual(['valid', 'unknown'])
   expect(status).not.toBe('passed')
 })
@@ -84,8 +63,7 @@ describe('a lemma that only a world violates', () => {
 
   test('gives way to a rare violation of the contract in that very world', async () => {
     const failing: number[] = []
-    const hideOtherWorlds: JobInterceptor = async (job, execute) => {
-      const answer = await execute()
+    const hideOtherWorlds: JobWatch['onAnswer'] = (job, answer) => {
       if (job.type !== 'world') return answer
       const { failure, ...passed } = answer as WorldResult
       if (failure === undefined || job.request.index !== (failing[0] ?? job.request.index)) return passed
@@ -93,7 +71,7 @@ describe('a lemma that only a world violates', () => {
       return answer
     }
     const checked = suite(counting, [staysSmall({ lemma: true }), missesFewerThan(3)])
-    expect((await checkWith(checked, hideOtherWorlds)).violated).toEqual(['seldom misses'])
+    expect((await checkWith(checked, { onAnswer: hideOtherWorlds })).violated).toEqual(['seldom misses'])
     expect(failing).toHaveLength(2)
   })
 })
@@ -110,10 +88,10 @@ test('worlds are compared with the base only up to the first that differs', asyn
     },
   }))
   const differences: (number | undefined)[] = []
-  const { named } = await checkWith(suite(capped, [missesFewerThan(4)]), async (job, execute) => {
-    const answer = await execute()
-    if (job.type === 'world') differences.push((answer as WithComparedSteps).comparedSteps?.differing.length)
-    return answer
+  const { named } = await checkWith(suite(capped, [missesFewerThan(4)]), {
+    onAnswer(job, answer) {
+      if (job.type === 'world') differences.push((answer as WithComparedSteps).comparedSteps?.differing.length)
+    },
   })
   expect(named.worlds).toMatchObject({ hasDiffered: true })
   expect(new Set(differences.slice(differences.indexOf(1) + 1))).toEqual(new Set([undefined]))

@@ -8,16 +8,26 @@
  * It is the first closing phase. It needs the last bounded search, and the phases after it must still compare and
  * report its violations.
  */
+import type { DeadlineRequest, PastDeadlines } from '../../../explore/bounded/index.js'
 import type { PropertyVerdict } from '../../../explore/index.js'
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { buildCluster } from '../../../kernel/system/index.js'
 import { workloadCountOf } from '../../../kernel/system/workload/index.js'
-import { wireTarget } from '../../loading/wire-target.js'
+import { type WireTarget, wireTarget } from '../../loading/wire-target.js'
 import { answerTo, SHRINK_GRACE } from '../../workers/deadline.js'
 import { BEYOND, isJudgedPastHorizon } from '../beyond/policy.js'
 import type { SharedPhase, SharedState } from '../check-state.js'
 import { breaksContract, decisiveAmong } from '../goal.js'
 import { factsOfSuspicions } from './direct.js'
+
+declare module '../../workers/messages.js' {
+  interface CommandJobs {
+    deadlines: { readonly type: 'deadlines'; readonly target: WireTarget; readonly request: DeadlineRequest }
+  }
+  interface Answers {
+    deadlines: PastDeadlines
+  }
+}
 
 /** After a proof, each search gets a multiple of its states, if that is more than the policy gives for each listed workload. */
 const STATES = { perProvedState: 8, max: 500_000 }

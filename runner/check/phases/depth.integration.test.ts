@@ -3,11 +3,8 @@ import { expect, test } from 'vitest'
 import { type OpId, type ViewOf, vocabulary } from '../../../kernel/index.js'
 import { always, finallyHolds } from '../../../properties/index.js'
 import { suite } from '../../../properties/kinds/suite.js'
-import { createModelPool } from '../../model-worker/index.js'
-import { withDefaults } from '../../options/library-call.js'
-import { withEnvironment } from '../../platform/environment.js'
-import { CHECK_OPTIONS, type CheckFlags } from '../options.js'
-import { runCheck } from '../run.js'
+import { checkInProcess } from '../../../test/check-in-process.js'
+import type { CheckFlags } from '../options.js'
 import { withDepth } from '../run-length.js'
 import type { SamplingPlan } from '../sampling-plan.js'
 
@@ -46,12 +43,8 @@ const endsAt = (count: number) => finallyHolds<View>('ends', ({ nodes }) => node
 
 /** Without a search, only the runs can judge the property. */
 async function check(model: unknown, property: unknown, flags: Partial<CheckFlags> = {}) {
-  const inMemory = { suite: suite(model as never, [property].flat() as never) as never, file: null }
-  const given = withDefaults(CHECK_OPTIONS, { database: false, quick: true, states: 0, guided: 0, ...flags })
-  const { outcomes } = await withEnvironment({ inProcess: true, inMemory }, () =>
-    createModelPool(1).use((pool) => runCheck(['rally'], given, pool)),
-  )
-  return outcomes[0]!
+  const checked = suite(model as never, [property].flat() as never)
+  return (await checkInProcess(checked, { quick: true, states: 0, guided: 0, ...flags })).outcomes[0]!
 }
 
 test('a workload that is too long for the default depth gets the first doubled depth that suffices', async () => {

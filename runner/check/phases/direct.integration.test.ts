@@ -3,12 +3,9 @@ import { expect, test } from 'vitest'
 import { type NodeId, type ViewOf, vocabulary } from '../../../kernel/index.js'
 import { always, finallyHolds, type Property } from '../../../properties/index.js'
 import { suite } from '../../../properties/kinds/suite.js'
-import { createModelPool } from '../../model-worker/index.js'
-import { withDefaults } from '../../options/library-call.js'
-import { withEnvironment } from '../../platform/environment.js'
+import { checkInProcess } from '../../../test/check-in-process.js'
 import { PHASE_BUDGETS } from '../budgets.js'
-import { CHECK_OPTIONS, type CheckFlags } from '../options.js'
-import { runCheck } from '../run.js'
+import type { CheckFlags } from '../options.js'
 
 const { role, next, send, complete, protocol } = vocabulary<{
   role: 'replica'
@@ -47,27 +44,18 @@ const versionsAreSmall = always<View>('versions are small', ({ nodes }) =>
   nodes.replica.every(({ versions }) => versions.every((version) => version <= 3)),
 )
 
-/** The check is interrupted once a job of the type `stopAfter` has finished. */
-async function checkStore(properties: Property<View>[], flags: Partial<CheckFlags> = {}, stopAfter?: string) {
-  const interruption = new AbortController()
+async function checkStore(properties: Property<View>[], flags: Partial<CheckFlags> = {}, stopAfter?: 'bounded') {
   const directRuns: string[] = []
   const shown: string[] = []
-  const inMemory = { suite: suite(store, properties as never) as never, file: null }
-  const { outcomes } = await withEnvironment({ inProcess: true, inMemory, signal: interruption.signal }, () =>
-    createModelPool(1).use((pool) => {
-      pool.intercept(async (job, execute) => {
-        if (job.type === 'direct') directRuns.push(`${job.target.config} ${job.steps}`)
-        const answer = await execute()
-        if (job.type === stopAfter) interruption.abort()
-        return answer
-      })
-      return runCheck(['store'], withDefaults(CHECK_OPTIONS, { database: false, ...flags }), pool, {
-        onViolations({ counterexamples, awaitsAdvice }) {
-          if (awaitsAdvice) shown.push(...counterexamples.keys())
-        },
-      })
-    }),
-  )
+  const { outcomes } = await checkInProcess(suite(store, properties as never), flags, {
+    stopAfter,
+    onAnswer(job) {
+      if (job.type === 'direct') directRuns.push(`${job.target.config} ${job.steps}`)
+    },
+    onViolations({ counterexamples, awaitsAdvice }) {
+      if (awaitsAdvice) shown.push(...counterexamples.keys())
+    },
+  })
   const verdicts = outcomes.map((outcome) => outcome.properties.map(({ verdict }) => verdict))
   return { directRuns, shown, verdicts, outcomes }
 }

@@ -12,11 +12,21 @@
 
 import { mergeActivities } from '../../../explore/judging/coverage/index.js'
 import { factsOfUnexercised } from '../../../explore/verdicts/ledger/index.js'
-import { unsupportedProperties } from '../../../explore/verdicts/unexercised/index.js'
+import {
+  excludedProperties,
+  findUnexercised,
+  isPass,
+  type ObservedActivity,
+  outgrownLemmas,
+  unsupportedProperties,
+  waivedLemmas,
+} from '../../../explore/verdicts/unexercised/index.js'
 import { eventDefinitionOf, isMessageEvent } from '../../../kernel/base/events/index.js'
 import { isScript } from '../../../kernel/base/property-kinds/index.js'
+import { wireTarget } from '../../loading/wire-target.js'
 import type { SharedPhase, SharedState } from '../check-state.js'
-import { unexercisedBy } from '../unexercised.js'
+import type { TargetAssessment } from '../target-outcome.js'
+import { untranslatedProperties } from '../unsupported.js'
 
 export const listUnexercised: SharedPhase = {
   isMandatory: true,
@@ -38,31 +48,53 @@ export function withdrawsPass(state: SharedState): boolean {
   return factsOfUnexercised(checked, unexercised).length > 0
 }
 
+/**
+ * Returns the list, and in `checked` the verdicts that remain. Those lack the properties that turn out to be
+ * unsupported, and the lemmas that have become remarks.
+ */
 function unexercisedSoFar(state: SharedState) {
-  const { evidence, ledger, runs, unsupported, plan, inputs } = state
   const assessment = state.assessment()
-  // Only searches of the configuration itself count: a restriction has other operations and budgets.
-  const activity = mergeActivities([runs.activity, evidence.livenessActivity, evidence.searched?.requested.activity])
-  // A counterexample may come from a phase that records nothing else, such as a saved failure.
-  const violations = [...assessment.counterexamples.values()].filter(({ property }) => !isScript(property))
-  const events = violations.flatMap(({ steps }) => steps.map(({ event }) => event))
-  const further = [
-    ...(evidence.furtherBudgets ?? []),
-    ...events.flatMap((event) => eventDefinitionOf(event)?.spends ?? []),
-  ]
+  const { target, ledger, diagnostics } = assessment
+  const { omitted = [] } = state.inputs
+  const properties = assessment.properties.filter((each) => !isScript(each))
+  const untranslated = untranslatedProperties(target, properties, diagnostics?.facts ?? [])
+  const unsupported = [...state.unsupported, ...untranslated]
+  const checked = properties.filter(({ name }) => !untranslated.some(({ property }) => property.name === name))
   const unreachable = assessment.properties.flatMap((each) =>
     each.verdict === 'invalid' && each.expected !== 'refuted' && ledger.isUnreachable(each) ? each.name : [],
   )
-  return unexercisedBy({ ...assessment, unsupported, omitted: inputs.omitted }, plan.faults, {
-    unreachable,
-    activity: activity && {
-      ...activity,
-      budgets: [...new Set([...activity.budgets, ...further])],
-      hasMessages: activity.hasMessages || events.some(isMessageEvent),
-    },
-    facts: assessment.diagnostics?.facts,
-    isComplete: evidence.checked.some(({ name }) => ledger.about(name).searched?.end === 'complete'),
-    runs: runs.runs,
-    truncatedRuns: assessment.coverage?.ends.depth ?? 0,
-  })
+  const outgrown = target.caughtBy === null ? outgrownLemmas(target.suite, checked, unreachable) : []
+  const { config, workload, faults } = wireTarget(target, state.plan.faults)
+  const options = { config, ...(faults && { faults }), ...(workload && { workload }) }
+  return {
+    checked: [
+      ...checked.filter(({ name }) => !outgrown.some(({ names }) => names.includes(name))),
+      ...assessment.properties.filter(isScript),
+    ],
+    unexercised: [
+      ...findUnexercised(target.protocol, options, observationsOf(assessment)),
+      ...unsupportedProperties(target.suite, unsupported, checked),
+      ...excludedProperties(target, [...checked, ...omitted, ...unsupported.map(({ property }) => property)]),
+      ...outgrown,
+      ...waivedLemmas(target.suite),
+    ],
+  }
+}
+
+/** Returns `undefined` unless the work went far enough for an absence to mean anything. */
+function observationsOf(assessment: TargetAssessment): ObservedActivity | undefined {
+  const { properties, counterexamples, ledger, checked, searched, runs, coverage, furtherBudgets = [] } = assessment
+  // Only searches of the configuration itself count: a restriction has other operations and budgets.
+  const seen = mergeActivities([assessment.activity, assessment.livenessActivity, searched?.requested.activity])
+  const isComplete = checked.some(({ name }) => ledger.about(name).searched?.end === 'complete')
+  // A check that was interrupted, or stopped at its first violation, had no chance to exercise everything.
+  const hasPass = properties.some((each) => !isScript(each) && (isPass(each) || each.cause === 'vacuous'))
+  if (seen === undefined || !(isComplete || hasPass)) return undefined
+  // A counterexample may come from a phase that records nothing else, such as a saved failure.
+  const violations = [...counterexamples.values()].filter(({ property }) => !isScript(property))
+  const events = violations.flatMap(({ steps }) => steps.map(({ event }) => event))
+  const spent = events.flatMap((event) => eventDefinitionOf(event)?.spends ?? [])
+  const budgets = [...new Set([...seen.budgets, ...furtherBudgets, ...spent])]
+  const activity = { ...seen, budgets, hasMessages: seen.hasMessages || events.some(isMessageEvent) }
+  return { activity, isComplete, runs, truncatedRuns: coverage?.ends.depth ?? 0 }
 }

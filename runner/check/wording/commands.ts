@@ -4,7 +4,7 @@
  */
 import { DEPTH_DEFAULT } from '../../../explore/index.js'
 import { textOrJson } from '../../../kernel/base/index.js'
-import { applicableFaults } from '../../loading/fault-budgets.js'
+import { applicableFaults, type FaultBudgets } from '../../loading/fault-budgets.js'
 import type { Target } from '../../loading/targets.js'
 import { relativeTo } from '../../platform/file-names.js'
 import { faultlineCommand, shellCommand } from '../../platform/shell-command.js'
@@ -19,6 +19,10 @@ interface Setting {
 /** Example: `faultline exhaust counter.ts/countingSuite --config three`. */
 export const commandForTarget = (verb: 'check' | 'exhaust', target: Target, setting: Setting = {}): string =>
   commandFor(verb, [targetArgument(target)], setting)
+
+/** The same in the target's own configuration, with the budgets that the check was given. */
+export const commandInSetting = (verb: 'check' | 'exhaust', target: Target, faults: FaultBudgets): string =>
+  commandForTarget(verb, target, { config: target.config, faults: applicableFaults(target, faults) })
 
 /**
  * Returns the command that checks all files again that were named as a whole, or `undefined` if the target is from
@@ -56,6 +60,5 @@ export function guidedCommand(
 ): string {
   const flags = ['--property', property, '--seed', seed, '--runs', 1, '--strategy', strategy, '--guided', steps]
   if (depth !== DEPTH_DEFAULT) flags.push('--depth', depth)
-  const command = commandForTarget('check', target, { config: target.config, faults: applicableFaults(target, faults) })
-  return `${command} ${shellCommand(flags.map(String))}`
+  return `${commandInSetting('check', target, faults)} ${shellCommand(flags.map(String))}`
 }

@@ -8,12 +8,11 @@ import type { LivenessCut } from '../../../explore/exhaustive/index.js'
 import type { BudgetName } from '../../../kernel/base/events/index.js'
 import { listText } from '../../../kernel/base/index.js'
 import { isSearchedIn } from '../../../properties/internal.js'
-import { applicableFaults } from '../../loading/fault-budgets.js'
 import { shellCommand } from '../../platform/shell-command.js'
 import type { CheckContext } from '../report-context.js'
 import type { CheckedProperty } from '../result.js'
 import type { TargetOutcome } from '../target-outcome.js'
-import { commandForTarget } from './commands.js'
+import { commandInSetting } from './commands.js'
 import { countOfBudget } from './faults-text.js'
 
 /** The outcome of a valid liveness property. `within` qualifies a proof. */
@@ -30,10 +29,7 @@ export const isTooWideToExhaust = ({ searched, isTooWideForAnySearch }: TargetOu
 export function furtherLivenessSearch(outcome: TargetOutcome, { faults }: CheckContext): string | undefined {
   const { target, unfinishedLiveness = [] } = outcome
   if (unfinishedLiveness.length === 0 || isTooWideToExhaust(outcome)) return undefined
-  const command = commandForTarget('exhaust', target, {
-    config: target.config,
-    faults: applicableFaults(target, faults),
-  })
+  const command = commandInSetting('exhaust', target, faults)
   const { suite, config } = target
   const declared = suite.exhaustive.find(({ name }) => name === config)
   // `exhaust` skips some properties in this configuration unless `--property` names them.

@@ -3,11 +3,10 @@
  * smaller scope, or a check with more effort. A suggestion should be able to finish. So a search of all states is not
  * suggested if the check's own search hit its limit while its levels were still growing fast (`isGrowing`).
  */
-import { applicableFaults } from '../../loading/fault-budgets.js'
 import { RUNS_DEFAULT } from '../options.js'
 import type { CheckContext } from '../report-context.js'
 import type { TargetOutcome } from '../target-outcome.js'
-import { commandForFiles, commandForTarget } from './commands.js'
+import { commandForFiles, commandForTarget, commandInSetting } from './commands.js'
 import { furtherLivenessSearch, isTooWideToExhaust } from './liveness-text.js'
 import { scopeCommand } from './scopes.js'
 import { allStatesCommand, unprovedPasses } from './searched-text.js'
@@ -47,7 +46,7 @@ export function effortStep(outcome: TargetOutcome, context: CheckContext): NextS
   const { target, hasEndedQuickly } = outcome
   const isUnproved = unprovedPasses(outcome).length > 0 || Boolean(outcome.unfinishedLiveness?.length)
   if (target.caughtBy !== null || !isUnproved || runs > RUNS_DEFAULT) return undefined
-  const command = commandForTarget('check', target, { config: target.config, faults: applicableFaults(target, faults) })
+  const command = commandInSetting('check', target, faults)
   const basis = context.isByExpectation ? ' --expected' : ''
   if (hasEndedQuickly)
     return { purpose: 'a full check', command: (commandForFiles(target, context) ?? command) + basis }

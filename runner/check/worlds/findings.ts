@@ -5,11 +5,13 @@
 import { ModelError } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { Target } from '../../loading/targets.js'
-import type { JobRunner } from '../../workers/deadline.js'
+import { wireTarget } from '../../loading/wire-target.js'
+import { answerTo, type JobRunner, SHRINK_GRACE } from '../../workers/deadline.js'
 import type { Policy, Turn } from '../beyond/policy.js'
 import { breaksContract, hasUnexpectedViolation } from '../goal.js'
 import type { SamplingPlan } from '../sampling-plan.js'
-import type { TargetOutcome } from '../target-outcome.js'
+import type { FailedWorld, TargetOutcome } from '../target-outcome.js'
+import { shippedBaseOf } from './shipped-base.js'
 
 export interface WorldContext extends JobRunner {
   /** The ordinary check of one world. With `usesDatabase`, it replays that world's saved failures. */
@@ -37,16 +39,24 @@ export const isUnlisted = ({ cause }: TargetOutcome['properties'][number]): bool
 const hasFinding = (outcome: TargetOutcome): boolean => hasFailed(outcome) || outcome.properties.some(isUnlisted)
 
 /**
- * Has the ordinary check repeat a failure, and returns `undefined` if it finds nothing. A stop must not turn a failure into a pass, so
- * a check that it interrupted stands, with the verdict `unknown`.
+ * Has the ordinary check repeat a failure, and asks whether the shipped base has it too. Returns `undefined` if that check finds
+ * nothing. `property` is absent if the model threw.
  */
 export async function confirmFailure(
-  { checkWorld, stop }: WorldContext,
+  context: WorldContext,
   target: Target,
   plan: SamplingPlan,
+  { property, ...origin }: Pick<FailedWorld, 'path' | 'smallest'> & { readonly property: string | undefined },
 ): Promise<TargetOutcome | undefined> {
-  const checked = await checkWorld(target, plan, false)
-  return hasFinding(checked) || stop.reason() !== undefined ? checked : undefined
+  const checked = await context.checkWorld(target, plan, false)
+  // A stop must not turn a failure into a pass, so the check that it interrupted stands, with the verdict `unknown`.
+  if (!hasFinding(checked) && context.stop.reason() === undefined) return undefined
+  const { seed, depth } = plan
+  const trace = property === undefined ? undefined : checked.counterexamples.get(property)
+  const failure = { seed, depth, path: origin.path ?? 0, trace }
+  const job = { type: 'baseFailure', target: wireTarget(target, plan.faults), property, failure } as const
+  const base = shippedBaseOf(target.suite, property) && (await answerTo(context, job, SHRINK_GRACE))
+  return { ...checked, world: { ...origin, seed, depth, ...(base?.isSharedByBase && { isSharedByBase: true }) } }
 }
 
 export class WorldFindings {
@@ -61,6 +71,7 @@ export class WorldFindings {
   /** `open` are the properties that are still judged. */
   constructor(
     private readonly policy: Policy,
+    private readonly context: WorldContext,
     public open: readonly AnyProperty[],
   ) {}
 
@@ -83,7 +94,10 @@ export class WorldFindings {
     }
   }
 
-  addReplay(config: Target, outcome: TargetOutcome): void {
+  /** Replays the saved failures of the target. The plan adds a short check, in case an edit has only moved the bug. */
+  async replay(config: Target, target: Target, plan: SamplingPlan, smallest?: FailedWorld['smallest']): Promise<void> {
+    const world = { seed: plan.seed, path: undefined, depth: plan.depth, ...(smallest && { smallest }) }
+    const outcome = { ...(await this.context.checkWorld(target, plan, true)), world }
     if (!hasFinding(outcome)) this.#replays.push({ config, outcome })
     // A violation of the contract takes the place of one of a lemma, and of no other.
     else if (this.open.length > 0) this.add(outcome)

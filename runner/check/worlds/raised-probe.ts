@@ -9,8 +9,6 @@ import { isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.
 import { ModelError } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { Target } from '../../loading/targets.js'
-import { wireTarget } from '../../loading/wire-target.js'
-import { answerTo } from '../../workers/deadline.js'
 import { hasUnexpectedViolation } from '../goal.js'
 import { safetyPhases } from '../phases/index.js'
 import type { SamplingPlan } from '../sampling-plan.js'
@@ -18,7 +16,6 @@ import { TargetCheck } from '../target-check.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import { confirmFailure, isUnlisted, type WorldContext } from './findings.js'
 import type { RaisableBounds } from './raised-target.js'
-import { shippedBaseOf } from './shipped-base.js'
 
 export interface RaisedEffort {
   readonly runs: number
@@ -79,36 +76,20 @@ export class RaisedProbe {
   }
 
   /** Checks the failure as the printed command does. Returns `undefined` if that check finds nothing. */
-  async confirm(
-    { target: whole, property, path }: RaisedFailure,
-    effort: RaisedEffort,
-  ): Promise<TargetOutcome | undefined> {
+  confirm({ target: whole, property, path }: RaisedFailure, effort: RaisedEffort): Promise<TargetOutcome | undefined> {
     const target = property === undefined ? whole : { ...whole, properties: [property] }
     const limits = path === undefined ? { runs: effort.runs, searchStates: effort.states } : { start: path }
-    const checked = await confirmFailure(this.context, target, this.#planOf(target, limits))
-    if (checked === undefined) return undefined
-    const isSharedByBase = await this.#isSharedByBase(checked, property, path)
-    return { ...checked, world: { ...this.#origin(path), ...(isSharedByBase && { isSharedByBase }) } }
+    return confirmFailure(this.context, target, this.planOf(target, limits), { property: property?.name, path })
   }
 
-  /** Replays the saved failures of the target. It also gets a short check, in case an edit has only moved the bug. */
-  async replay(target: Target, { runs, states }: RaisedEffort): Promise<TargetOutcome> {
-    const checked = await this.context.checkWorld(target, this.#planOf(target, { runs, searchStates: states }), true)
-    return { ...checked, world: this.#origin(undefined) }
-  }
-
-  #origin(path: number | undefined) {
-    return { seed: this.plan.seed, path, depth: this.plan.depth }
-  }
-
-  #planOf({ replacedBudgets: faults }: Target, limits: Partial<SamplingPlan>): SamplingPlan {
+  planOf({ replacedBudgets: faults }: Target, limits: Partial<SamplingPlan>): SamplingPlan {
     return { ...this.plan, ...limits, faults }
   }
 
   async #check(target: Target, limits: Pick<SamplingPlan, 'start' | 'runs' | 'searchStates'>): Promise<ProbeResult> {
     const { pool, stop } = this.context
     if (stop.reason() !== undefined) return { runs: 0, failure: undefined }
-    const plan = this.#planOf(target, { ...limits, proofStates: 0, goal: { ...this.plan.goal, stopsAt: 'violation' } })
+    const plan = this.planOf(target, { ...limits, proofStates: 0, goal: { ...this.plan.goal, stopsAt: 'violation' } })
     // Only shrinking decides whether a run that cannot finish is a violation. Any other finding needs no trace yet.
     const isShrunk = (name: string): boolean =>
       target.properties.some((each) => each.name === name && isQuiescenceProperty(each))
@@ -123,17 +104,5 @@ export class RaisedProbe {
     // Higher bounds may need more timers or memory than a search allows, which says nothing about the model.
     const hasThrown = error instanceof ModelError && !(error instanceof LimitExceeded)
     return { runs, failure: hasThrown ? { target, property, path: ledger.error?.origin?.run } : undefined }
-  }
-
-  async #isSharedByBase(
-    { target, counterexamples }: TargetOutcome,
-    property: AnyProperty | undefined,
-    path: number | undefined,
-  ): Promise<boolean> {
-    if (shippedBaseOf(target.suite, property) === undefined) return false
-    const trace = property && counterexamples.get(property.name)
-    const failure = { ...this.#origin(path), path: path ?? 0, property: property?.name, trace }
-    const wire = wireTarget(target, target.replacedBudgets)
-    return (await answerTo(this.context, { type: 'raisedBase', target: wire, failure }))?.isSharedByBase === true
   }
 }

@@ -3,7 +3,13 @@
  * handed to an ordinary check, which produces the counterexample. Results are consumed in the order of the worlds, and the limits
  * are counts, so the outcome is the same for any number of workers.
  */
-import { joinExtents, NO_WORLDS, type WorldFailure, type WorldResult } from '../../../explore/vary/index.js'
+import {
+  joinExtents,
+  NO_WORLDS,
+  type ShrunkWorld,
+  type WorldFailure,
+  type WorldResult,
+} from '../../../explore/vary/index.js'
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, ModelError } from '../../../kernel/index.js'
 import { buildCluster } from '../../../kernel/system/index.js'
@@ -21,9 +27,9 @@ import type { TargetOutcome, WorldsOutcome } from '../target-outcome.js'
 import { confirmFailure, type FurtherSearch, type WorldContext, WorldFindings } from './findings.js'
 import type { WorldsPlan } from './plan.js'
 import { propertiesShowing, savedWorldsOf } from './saved.js'
-import type { JobOnWorld, ShrunkFailure } from './worker.js'
+import type { JobOnWorld } from './worker.js'
 
-/** A saved failure that is not reproduced gets these runs, in case an edit has only moved the bug. */
+/** The runs of a world whose saved failure is not reproduced. */
 const SAVED_WORLD_RUNS = 50
 
 interface FailedJob {
@@ -55,7 +61,7 @@ export class WorldSearch implements FurtherSearch {
     // A property that no named configuration has was left out by `--property`, or has never been tried.
     const isChecked = (each: AnyProperty): boolean => configs.some(({ properties }) => properties.includes(each))
     this.#checked = this.lead.suite.properties.filter((each) => isChecked(each) && !isReachability(each))
-    this.findings = new WorldFindings(this.policy, this.#checked)
+    this.findings = new WorldFindings(this.policy, context, this.#checked)
   }
 
   async take(turn: Turn): Promise<void> {
@@ -90,13 +96,10 @@ export class WorldSearch implements FurtherSearch {
   }
 
   async #replaySaved(): Promise<void> {
-    const { reproduction } = this.plan
+    const plan = { ...this.plan.reproduction, runs: SAVED_WORLD_RUNS }
     for (const { config, smallest, property } of savedWorldsOf(this.lead)) {
       const target = this.#targetIn(config, property)
-      if (target === undefined) continue
-      const outcome = await this.context.checkWorld(target, { ...reproduction, runs: SAVED_WORLD_RUNS }, true)
-      const world = { seed: reproduction.seed, path: undefined, depth: reproduction.depth, smallest }
-      this.findings.addReplay(this.lead, { ...outcome, world })
+      if (target !== undefined) await this.findings.replay(this.lead, target, plan, smallest)
     }
   }
 
@@ -165,16 +168,15 @@ export class WorldSearch implements FurtherSearch {
   async #examine({ job, result: { failure } }: FailedJob): Promise<void> {
     reportPhase({ name: `shrinking a generated world of ${this.lead.name}` })
     const shrunk = await answerTo(this.context, { type: 'shrinkWorld', ...job, failure }, SHRINK_GRACE)
-    const unshrunk = { ...failure, smallest: failure.config as ShrunkFailure['smallest'], isSharedByBase: false }
-    const { config, seed, path, property, smallest, isSharedByBase } = shrunk ?? unshrunk
-    const { reproduction } = this.plan
+    const { config, seed, path, property } = shrunk ?? failure
     const target = this.#targetIn(config, property)
-    const oneRun = { ...reproduction, seed, start: path }
-    const checked = target && (await confirmFailure(this.context, withTimeOfRun(target, path), oneRun))
+    if (target === undefined) return
+    const origin = { property, path, smallest: shrunk?.smallest ?? (config as ShrunkWorld['smallest']) }
+    const oneRun = { ...this.plan.reproduction, seed, start: path }
+    const checked = await confirmFailure(this.context, withTimeOfRun(target, path), oneRun, origin)
     if (checked === undefined) return
     this.findings.close(this.#checked.filter(({ name }) => (property ?? name) === name))
-    const world = { seed, path, depth: reproduction.depth, smallest, ...(isSharedByBase && { isSharedByBase }) }
-    this.findings.add({ ...checked, world })
+    this.findings.add(checked)
   }
 
   /** Returns `undefined` if the model no longer has such a world, or the property need not hold there. */

@@ -11,8 +11,9 @@ export interface ShippedBase {
   readonly property: AnyProperty | undefined
 }
 
-/** `property` is absent if the model threw. A promise that only the user's suite makes, as with `repaired`, has no base. */
-export function shippedBaseOf(suite: Suite, property: AnyProperty | undefined): ShippedBase | undefined {
+/** `violated` is absent if the model threw. A promise that only the user's suite makes, as with `repaired`, has no base. */
+export function shippedBaseOf(suite: Suite, violated: string | undefined): ShippedBase | undefined {
+  const property = suite.properties.find(({ name }) => name === violated)
   if (property !== undefined && isRepaired(suite, property.name)) return undefined
   const inherited = property && baseOfProperty(suite, property)
   if (inherited !== undefined) return isShipped(inherited.protocol) ? inherited : undefined

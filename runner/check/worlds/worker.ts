@@ -1,6 +1,6 @@
 /**
  * Answers the jobs of generated worlds, which carry only the seed and the number of a world, and generate it here. A further job
- * compares a failure with raised bounds with the shipped base.
+ * compares a failure there, or with raised bounds, with the shipped base.
  */
 import {
   failsToo,
@@ -12,9 +12,9 @@ import {
   type WorldRequest,
   type WorldResult,
 } from '../../../explore/vary/index.js'
-import type { Suite } from '../../../properties/index.js'
 import { loadWireTarget, type WireTarget } from '../../loading/wire-target.js'
 import { WorkerLost } from '../../workers/executor.js'
+import type { Answers } from '../../workers/messages.js'
 import { runWithWatchdog } from '../../workers/watchdog.js'
 import { shippedBaseOf } from './shipped-base.js'
 
@@ -30,28 +30,22 @@ export type WorldJob =
   | (JobOnWorld & { readonly type: 'world' })
   | (JobOnWorld & { readonly type: 'shrinkWorld'; readonly failure: WorldFailure })
 
-/** `property` is absent if the model threw. */
-type BaseQuestion = SharedFailure & { readonly property?: string | undefined }
-
-export interface RaisedBaseJob {
-  readonly type: 'raisedBase'
+/** Asks whether the shipped base has a failure of the target too. `property` is absent if the model threw. */
+export interface BaseFailureJob {
+  readonly type: 'baseFailure'
   readonly target: WireTarget
-  readonly failure: Omit<BaseQuestion, 'config' | 'faults'>
-}
-
-export interface ShrunkFailure extends ShrunkWorld {
-  /** Whether the shipped base has the failure there too. */
-  readonly isSharedByBase: boolean
+  readonly property: string | undefined
+  readonly failure: Omit<SharedFailure, 'config' | 'faults'>
 }
 
 declare module '../../workers/messages.js' {
   interface CommandJobs {
-    worlds: WorldJob | RaisedBaseJob
+    worlds: WorldJob | BaseFailureJob
   }
   interface Answers {
     world: WorldResult
-    shrinkWorld: ShrunkFailure
-    raisedBase: Pick<ShrunkFailure, 'isSharedByBase'>
+    shrinkWorld: ShrunkWorld
+    baseFailure: { readonly isSharedByBase: boolean }
   }
 }
 
@@ -62,12 +56,12 @@ declare module '../../workers/messages.js' {
 const WATCHDOG_SECONDS = { world: 30, shrinkWorld: 300 }
 
 /** Throws `WorkerLost` if the job takes too long. */
-export async function answerWorldJob(job: WorldJob, shouldStop: () => boolean): Promise<WorldResult | ShrunkFailure> {
+export async function answerWorldJob(job: WorldJob, shouldStop: () => boolean): Promise<WorldResult | ShrunkWorld> {
   const { suite, protocol, properties } = await loadWireTarget(job.target)
-  const space = new ScenarioSpace(suite, protocol, properties)
+  const checker = new WorldChecker(new ScenarioSpace(suite, protocol, properties))
   const seconds = WATCHDOG_SECONDS[job.type]
   const answer = () =>
-    job.type === 'world' ? new WorldChecker(space).check(job.request) : shrink(space, job, shouldStop)
+    job.type === 'world' ? checker.check(job.request) : checker.shrink(job.request, job.failure, shouldStop)
   try {
     return runWithWatchdog(answer, seconds * 1000)
   } catch (error) {
@@ -76,25 +70,12 @@ export async function answerWorldJob(job: WorldJob, shouldStop: () => boolean): 
   }
 }
 
-function shrink(
-  space: ScenarioSpace,
-  { request, failure }: WorldJob & { type: 'shrinkWorld' },
-  shouldStop: () => boolean,
-): ShrunkFailure {
-  const shrunk = new WorldChecker(space).shrink(request, failure, shouldStop)
-  return { ...shrunk, isSharedByBase: isSharedByBase(space.suite, { ...shrunk, depth: request.depth }) }
-}
-
-export async function answerRaisedBase({
+export async function answerBaseFailure({
   target,
+  property,
   failure,
-}: RaisedBaseJob): Promise<Pick<ShrunkFailure, 'isSharedByBase'>> {
-  const { suite } = await loadWireTarget(target)
-  return { isSharedByBase: isSharedByBase(suite, { ...failure, config: target.config, faults: target.faults }) }
-}
-
-function isSharedByBase(suite: Suite, failure: BaseQuestion): boolean {
-  const violated = suite.properties.find(({ name }) => name === failure.property)
-  const base = shippedBaseOf(suite, violated)
-  return base !== undefined && failsToo(base.protocol, base.property, failure)
+}: BaseFailureJob): Promise<Answers['baseFailure']> {
+  const { suite, options } = await loadWireTarget(target)
+  const base = shippedBaseOf(suite, property)!
+  return { isSharedByBase: failsToo(base.protocol, base.property, { ...failure, ...options }) }
 }

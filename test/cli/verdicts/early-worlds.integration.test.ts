@@ -1,0 +1,49 @@
+/** The first worlds run while the first search pauses, in its copy of the model. */
+import { dirname } from 'node:path'
+import { expect, test } from 'vitest'
+import type { TargetOutput } from '../../../runner/check/result.js'
+import { fileWith, quickly } from '../run.js'
+
+/** The configurations have enough orders of their requests to keep the first search going until its pause. */
+const modelWith = (prelude: string, property: string): string => `
+import { always, suite, vocabulary } from 'faultline'
+import { Record } from 'immutable'
+${prelude}
+const { role, next, send, complete, protocol } = vocabulary()
+const Store = Record({ order: '' })
+const log = protocol({
+  name: 'log',
+  roles: {
+    front: role({ init: () => Store(), invoke: { add: (state, { id, item }) => next(state, send('store', { type: 'add', item }), complete(id)) } }),
+    store: role({ init: () => Store(), receive: { add: (state, { item }) => next(state.set('order', state.order + item)) } }),
+  },
+  cluster: () => ({ front: 1, store: 1 }),
+  configs: { small: { requests: 1 }, medium: { requests: 8 }, large: { requests: 9 } },
+  fields: { requests: { about: 'the number of requests', least: 1 } },
+  workload: ({ requests }) => Array.from({ length: requests }, (_, i) => [{ f: 'add', at: 'front', item: String.fromCharCode(97 + i) }]),
+})
+export const checks = suite(log, [always('has room', ({ nodes }) => ${property})])
+`
+
+async function check(prelude: string, property: string) {
+  const cwd = dirname(fileWith(modelWith(prelude, property), 'model.mts'))
+  const { code, stdout } = await quickly('check model.mts --quick --no-database --workers 1 --json', { cwd })
+  return { code, targets: JSON.parse(stdout).targets as TargetOutput[] }
+}
+
+test('a bug of size is shown before any configuration has had a run', async () => {
+  const { code, targets } = await check('', 'nodes.store[0].order.length < 10')
+  expect([code, ...targets.map(({ runs, verdict }) => `${runs} ${verdict}`)]).toEqual([
+    1,
+    ...Array(3).fill('0 unknown'),
+    '1 invalid',
+  ])
+})
+
+test('a property that collects values in a closure is not shown those of a world before the direct runs', async () => {
+  const prelude =
+    'const collector = (seen) => (value) => seen.add(value).size\nconst countLengths = collector(new Set())'
+  const { code, targets } = await check(prelude, 'countLengths(nodes.store[0].order.length) < 11')
+  expect(code).toBe(2)
+  expect(targets.map(({ verdict }) => verdict)).not.toContain('invalid')
+})
