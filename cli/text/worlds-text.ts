@@ -10,11 +10,13 @@ import { wrapped } from './wrap.js'
 /** Says which world it was, how to repeat it, and how to rule it out. */
 export function failedWorldLines(outcome: TargetOutcome, style: Style): string[] {
   const paragraph = (text: string): string[] => wrapped(escapeInvisible(text), style, 0)
+  const isUnconfirmed = outcome.error === undefined && outcome.counterexamples.size === 0
+  const unknown = outcome.properties.filter(
+    ({ cause }) => cause === 'unlisted' || (isUnconfirmed && cause !== undefined),
+  )
   return [
     ...paragraph(failedWorldText(outcome)),
-    ...outcome.properties.flatMap(({ cause, reason }) =>
-      cause === 'unlisted' ? paragraph(`Unknown: ${reason}.`) : [],
-    ),
+    ...unknown.flatMap(({ reason }) => paragraph(`Unknown: ${reason}.`)),
     ...savedLines(outcome),
     `To check it there: ${worldCommand(outcome)}`,
     ...worldLimitLines(outcome).map(escapeInvisible),

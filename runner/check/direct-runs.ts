@@ -57,5 +57,5 @@ export function interruptedReport(properties: readonly { readonly name: string }
  * Whether searches evaluate the property itself wrongly. Neither a pass nor a violation would then be reliable, so it
  * is not searched at all.
  */
-export const isMisjudged = (report: DirectReport | undefined, { name }: AnyProperty): boolean =>
+export const isMisjudged = (report: DirectReport | undefined, { name }: Pick<AnyProperty, 'name'>): boolean =>
   report?.doubts.some((doubt) => doubt.property === name && doubt.isMisjudged) === true

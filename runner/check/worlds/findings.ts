@@ -8,6 +8,7 @@ import type { Target } from '../../loading/targets.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import { answerTo, type JobRunner, SHRINK_GRACE } from '../../workers/deadline.js'
 import type { Policy, Turn } from '../beyond/policy.js'
+import { isMisjudged } from '../direct-runs.js'
 import { breaksContract, hasUnexpectedViolation } from '../goal.js'
 import type { SamplingPlan } from '../sampling-plan.js'
 import type { FailedWorld, TargetOutcome } from '../target-outcome.js'
@@ -36,7 +37,9 @@ const hasFailed = ({ properties, error }: TargetOutcome): boolean =>
 /** A property that lists configurations by name is `unknown` if it is violated in one that has no name. */
 export const isUnlisted = ({ cause }: TargetOutcome['properties'][number]): boolean => cause === 'unlisted'
 
-const hasFinding = (outcome: TargetOutcome): boolean => hasFailed(outcome) || outcome.properties.some(isUnlisted)
+/** A property that searches would misjudge is not searched, so its failure is neither confirmed nor refuted. */
+const hasFinding = (outcome: TargetOutcome): boolean =>
+  hasFailed(outcome) || outcome.properties.some((each) => isUnlisted(each) || isMisjudged(outcome.direct, each))
 
 /**
  * Has the ordinary check repeat a failure, and asks whether the shipped base has it too. Returns `undefined` if that check finds

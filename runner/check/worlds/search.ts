@@ -3,6 +3,7 @@
  * handed to an ordinary check, which produces the counterexample. Results are consumed in the order of the worlds, and the limits
  * are counts, so the outcome is the same for any number of workers.
  */
+import type { DirectReport } from '../../../explore/direct/index.js'
 import {
   joinExtents,
   NO_WORLDS,
@@ -71,9 +72,17 @@ export class WorldSearch implements FurtherSearch {
     while (findings.open.length > 0) {
       const found = await this.#findFailure(turn)
       if (found === undefined) break
-      const isLemma = findings.open.some(({ name, lemma }) => lemma && name === found.result.failure.property)
+      const { failure } = found.result
+      const isLemma = findings.open.some(({ name, lemma }) => lemma && name === failure.property)
       // The next turn finds this failure again. Until then, the rest of the first search may find one of the contract.
-      if ((isLemma && turn === 'pause') || (isEarly(turn) && (await this.#isDoubted(found)))) break
+      if (isLemma && turn === 'pause') break
+      const doubts = isEarly(turn) ? await this.#doubtsIn(failure) : []
+      if (doubts.length > 0) {
+        // A misjudged property is `unknown` there, which a copy can show. Any other failure waits for the direct runs.
+        if (doubts.some((each) => each.isMisjudged && each.property === failure.property))
+          await this.#confirm(failure, 'new')
+        break
+      }
       this.#accept(found.result)
       // A violation of the contract would say more, so the search goes on for one before a lemma's is shrunk.
       if (isLemma) ofLemma = found
@@ -144,15 +153,15 @@ export class WorldSearch implements FurtherSearch {
   }
 
   /**
-   * Whether direct runs in the failed world distrust the user's code. Confirming the failure would show that code the values of the
-   * world, after which the direct runs of the named configurations might take it for pure.
+   * Makes direct runs in a failed world, on a new copy. If they distrust the user's code, the model itself must not be shown the values
+   * of that world yet, or the direct runs of the named configurations might take it for pure.
    */
-  async #isDoubted({ result: { failure } }: FailedJob): Promise<boolean> {
-    const target = this.#targetIn(failure.config, undefined)
+  async #doubtsIn({ config }: WorldFailure): Promise<DirectReport['doubts']> {
+    const target = this.#targetIn(config, undefined)
     const report =
       target && runDirectly(this.context, { ...target, copy: 'new' }, undefined, PHASE_BUDGETS.direct.quick)
     // The check that confirms the failure meets an error too, and reports it.
-    return Boolean((await report?.catch(() => undefined))?.doubts.length)
+    return (await report?.catch(() => undefined))?.doubts ?? []
   }
 
   /** Searches the world that has violated a lemma for a violation of the contract. No lemma is judged from then on. */
@@ -164,16 +173,20 @@ export class WorldSearch implements FurtherSearch {
     return result?.failure && { job, result: { ...result, failure: result.failure } }
   }
 
-  /** Shrinks the world of a failure, and has the ordinary check confirm it. Its property is then not judged again. */
   async #examine({ job, result: { failure } }: FailedJob): Promise<void> {
     reportPhase({ name: `shrinking a generated world of ${this.lead.name}` })
     const shrunk = await answerTo(this.context, { type: 'shrinkWorld', ...job, failure }, SHRINK_GRACE)
-    const { config, seed, path, property } = shrunk ?? failure
-    const target = this.#targetIn(config, property)
-    if (target === undefined) return
-    const origin = { property, path, smallest: shrunk?.smallest ?? (config as ShrunkWorld['smallest']) }
+    await this.#confirm(shrunk ?? failure)
+  }
+
+  /** Has the ordinary check confirm a failure. Its property is then not judged again. */
+  async #confirm(failure: WorldFailure & Partial<ShrunkWorld>, copy?: 'new'): Promise<void> {
+    const { config, seed, path, property, smallest = config as ShrunkWorld['smallest'] } = failure
+    const inWorld = this.#targetIn(config, property)
+    if (inWorld === undefined) return
+    const target = { ...withTimeOfRun(inWorld, path), ...(copy && { copy }) }
     const oneRun = { ...this.plan.reproduction, seed, start: path }
-    const checked = await confirmFailure(this.context, withTimeOfRun(target, path), oneRun, origin)
+    const checked = await confirmFailure(this.context, target, oneRun, { property, path, smallest })
     if (checked === undefined) return
     this.findings.close(this.#checked.filter(({ name }) => (property ?? name) === name))
     this.findings.add(checked)

@@ -27,7 +27,7 @@ export const checks = suite(log, [always('has room', ({ nodes }) => ${property})
 
 async function check(prelude: string, property: string) {
   const cwd = dirname(fileWith(modelWith(prelude, property), 'model.mts'))
-  const { code, stdout } = await quickly('check model.mts --quick --no-database --workers 1 --json', { cwd })
+  const { code, stdout } = await quickly('check model.mts --quick --states 0 --no-database --workers 1 --json', { cwd })
   return { code, targets: JSON.parse(stdout).targets as TargetOutput[] }
 }
 
