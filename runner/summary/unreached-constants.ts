@@ -19,5 +19,5 @@ export function unreachedConstantsTexts(unreached: readonly SizeConstant[], time
   const more = left.length > NAMED_MAX ? [`${left.length - NAMED_MAX} more`] : []
   const names = listText([...left.slice(0, NAMED_MAX).map(constantText), ...more])
   const [noun, smaller] = left.length === 1 ? ['limit', 'a smaller one'] : ['limits', 'smaller ones']
-  return [`the ${noun} ${names}, which no generated world reached: check the design with ${smaller} too`]
+  return [`the ${noun} ${names}, which no generated world reached (check the design with ${smaller} too)`]
 }
