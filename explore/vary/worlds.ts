@@ -27,6 +27,8 @@ export interface WorldRequest {
   /** The number of the world under the seed, from 0. */
   readonly index: number
   readonly depth: number
+  /** The work of its runs. Default: enough for a few. */
+  readonly work?: number
 }
 
 export interface WorldResult {
@@ -112,7 +114,7 @@ export class WorldChecker {
     const options = { depth: request.depth, scales: mayLeap ? scalesOfWorld(request.index, constants.largest) : [] }
     const runs = typeof config === 'string' ? undefined : this.#runsIn(config, properties, options)
     if (runs === undefined) return { work: WORK.setup, extent: NO_WORLDS }
-    const found = runs.sample(runSeed(request), WORK.world)
+    const found = runs.sample(runSeed(request), request.work ?? WORK.world)
     const extent = extentOfWorld(runs.sampler.system.cluster, runs.made, constants.sizes)
     const result = { work: WORK.setup + runs.work, extent }
     return found === undefined ? result : { ...result, failure: failureIn(config, runSeed(request), found) }

@@ -109,6 +109,8 @@ export interface SearchedFact {
   readonly gap?: Gap | undefined
   /** Set if the probe for stalls started from only some of the states. Even a complete search is then no proof. */
   readonly isPartlyProbed?: boolean
+  /** For a `sometimes` that a complete search did not reach: the first deadline beyond the clock's horizon. */
+  readonly deadline?: number
   /** For a pass that holds only within some limits: those limits, as a report words them. */
   readonly upTo?: string | undefined
   /** For liveness: the bounds that cut behaviours short, and whether one of those was still waiting for the goal. */
@@ -125,7 +127,7 @@ export interface LaterFact {
   readonly isProved: boolean
 }
 
-/** The work as a whole left out something that a pass depends on, such as every successful operation. */
+/** The work as a whole left out something that a pass depends on, such as every successful operation, or a required proof. */
 export interface UnexercisedFact {
   readonly type: 'unexercised'
   readonly property: string

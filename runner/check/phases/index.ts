@@ -8,6 +8,8 @@
  *
  * A phase is skipped after an error, and once `--bail` has its violation, unless it has `isMandatory`.
  */
+import { searchForProof } from '../../required-proofs/search.js'
+import { withdrawUnprovedPasses } from '../../required-proofs/withdraw.js'
 import type { CheckPhase } from '../check-state.js'
 import { traceFailedAssertion } from './assertion.js'
 import { besideBoundedSearch } from './bounded.js'
@@ -20,7 +22,6 @@ import { compareInherited } from './inherited.js'
 import { sampleLiveness } from './lassos.js'
 import { sampleLateRuns } from './late-runs.js'
 import { deepenLiveness, searchLiveness } from './liveness.js'
-import { lookPastLemma } from './past-lemma.js'
 import { shortenExtraRound } from './quick.js'
 import { reportViolations } from './report.js'
 import { finishRunsAfterError, sampleRuns } from './runs.js'
@@ -47,7 +48,7 @@ export interface CheckPhases {
 /** `isShrunk` selects the properties whose findings are shrunk. */
 export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhases {
   const shrink = shrinkFindings(isShrunk)
-  const show = [lookPastLemma, shrink, reportViolations]
+  const show = [shrink, reportViolations]
   return {
     opening: [
       startDirectRuns,
@@ -62,8 +63,8 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
     round: [
       sampleRuns,
       addStoredViolations,
-      lookPastLemma,
       besideBoundedSearch(shrink),
+      searchForProof,
       reportViolations,
       shortenExtraRound,
       followScripts,
@@ -92,6 +93,7 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
       traceFailedAssertion,
       reportThrowingCatch,
       storeWitnesses,
+      withdrawUnprovedPasses,
     ],
   }
 }
