@@ -18,8 +18,8 @@ const MORE = [
 const LEAST = ['--runs 1', '--runs 1 --seed 9 --bail', '--depth 1 --states 0 --guided 0', '--runs 1 --scheduler pos']
 
 describe.each([
-  ['a generated world', `${model('worlds.ts')}/own`, 'It needs 5 requests.'],
-  ['raised bounds', `${model('attempts.ts')}/fifth`, 'It needs 5 timeouts.'],
+  ['a generated world', `${model('worlds.ts')}/own`, 'It was found with 5 requests.'],
+  ['raised bounds', `${model('attempts.ts')}/fifth`, 'It was found with 5 timeouts.'],
 ])('a bug in %s', (_, target, needs) => {
   const check = async (flags: string, cwd = folder()) => {
     const { code, stdout } = await quickly(`check ${target} --workers 1 ${flags}`, { cwd })

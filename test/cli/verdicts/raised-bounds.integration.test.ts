@@ -23,7 +23,7 @@ describe('a bug beyond the declared bounds', () => {
     const cwd = folder()
     const { code, stdout } = await check(name, '--no-database', cwd)
     expect(code).toBe(exit)
-    expect(oneLine(stdout)).toContain(`when the bounds of usual are raised. It needs ${timeouts} timeouts.`)
+    expect(oneLine(stdout)).toContain(`when the bounds of usual are raised. It was found with ${timeouts} timeouts.`)
     expect(stdout).toContain('add this option to the suite: { worlds: { bounds: { timeout: 2 } } }\n')
     const again = await shell(`${/^To check it there: (?:npx )?(.*)$/m.exec(stdout)![1]!} --workers 1`, { cwd })
     expect(again.code).toBe(exit)
@@ -52,7 +52,7 @@ describe('a bug beyond the declared bounds', () => {
     async (flags) => {
       const { code, stdout } = await check('fifth', flags)
       expect(code).toBe(1)
-      expect(oneLine(stdout)).toContain('It needs 5 timeouts.')
+      expect(oneLine(stdout)).toContain('It was found with 5 timeouts.')
     },
   )
 
@@ -78,9 +78,9 @@ for (const suite of [fifth, limited, own]) testSuite(suite, { runs: 200 })`
   writeFileSync(join(cwd, 'bounds.test.ts'), source)
   const { stdout, stderr } = await vitest(cwd, './bounds')
   expect(stdout).toMatch(/Tests +3 failed \| 5 passed/)
-  expect(stderr).toContain('It needs 5 timeouts.')
+  expect(stderr).toContain('It was found with 5 timeouts.')
   expect(stderr).toContain('add this option to the suite: { worlds: { bounds: { timeout: 2 } } }')
-  expect(stderr).toContain('It needs 5 requests.')
+  expect(stderr).toContain('It was found with 5 requests.')
 })
 
 describe('a design passes', () => {
@@ -107,7 +107,7 @@ describe('a violation that a list of names cannot speak of', () => {
     const { code, stdout } = await check('unlisted')
     expect(code).toBe(2)
     expect(stdout).toContain('bank.keys')
-    expect(oneLine(stdout)).toMatch(/It needs 5 timeouts\. Unknown: .*as a function/)
+    expect(oneLine(stdout)).toMatch(/It was found with 5 timeouts\. Unknown: .*as a function/)
   })
 
   test('hides no failure', async () => {

@@ -13,14 +13,16 @@ describe('beyond the declared bounds', () => {
     expect(code).toBe(1)
     expect(stdout).toContain('VIOLATED: charged at most once')
     expect(oneLine(stdout)).toContain('Scope 1 shop, 1 bank; no faults, at most 1 timeout ')
-    expect(oneLine(stdout)).toContain('It needs 2 timeouts.')
+    expect(oneLine(stdout)).toContain('It was found with 2 timeouts.')
   })
 
   test('a handler that throws there is an error', async () => {
     const { code, stdout, stderr } = await check(`${RETRY_WINDOW}/throwing`)
     expect(code).toBe(254)
     expect(stdout + stderr).toContain('too many copies')
-    expect(oneLine(stdout)).toContain('stops with an error when the bounds of default are raised. It needs 2 timeouts.')
+    expect(oneLine(stdout)).toContain(
+      'stops with an error when the bounds of default are raised. It was found with 2 timeouts.',
+    )
   })
 
   test.each(['noRetry', 'oneCopy'])('%s: a bound of zero and a fault budget stay as they are', async (name) => {

@@ -15,7 +15,7 @@ describe('a variant that keeps the configurations of its base', () => {
     const cwd = folder()
     const { code, stdout } = await check('bug', '--no-database', cwd)
     expect(code).toBe(1)
-    expect(oneLine(stdout)).toContain('in a generated world. It needs 4 participants.')
+    expect(oneLine(stdout)).toContain('in a generated world. It was found with 4 participants.')
     expect(stdout).toContain('add this option to the suite: { worlds: { participants: 3 } }')
     const again = await shell(/^To check it there: (?:npx )?(.*)$/m.exec(stdout)![1]!, { cwd })
     expect(again.code).toBe(1)
@@ -39,7 +39,7 @@ describe('a variant that keeps the configurations of its base', () => {
     const { code, stdout, stderr } = await check('throwing')
     expect(code).toBe(254)
     expect(stdout + stderr).toContain('too many voters')
-    expect(oneLine(stdout)).toContain('stops with an error in a generated world. It needs 4 participants.')
+    expect(oneLine(stdout)).toContain('stops with an error in a generated world. It was found with 4 participants.')
   })
 
   test('passes if it is correct, and says how far the worlds went', async () => {
@@ -58,16 +58,16 @@ describe('a variant that keeps the configurations of its base', () => {
   test('fails under --vary too', async () => {
     const { code, stdout } = await check('bug', '--vary')
     expect(code).toBe(1)
-    expect(oneLine(stdout)).toContain('It needs 4 participants.')
+    expect(oneLine(stdout)).toContain('It was found with 4 participants.')
   })
 })
 
 test.each([
-  ['own', 'It needs 5 requests.'],
-  ['lastAttempt', 'It needs 16 errors.'],
-  ['ownConfigs', 'It needs 4 participants.'],
-  ['ofBase', 'It needs 5 participants.'],
-  ['ownVariant', 'It needs 5 requests.'],
+  ['own', 'It was found with 5 requests.'],
+  ['lastAttempt', 'It was found with 16 errors.'],
+  ['ownConfigs', 'It was found with 4 participants.'],
+  ['ofBase', 'It was found with 5 participants.'],
+  ['ownVariant', 'It was found with 5 requests.'],
 ])('the failure of %s in a world counts, and is saved', async (name, needs) => {
   const { code, stdout } = await check(name)
   expect(code).toBe(1)
@@ -79,17 +79,21 @@ test('a failure that the shipped base has too is not counted, and is not saved',
   const { code, stdout } = await check('inherited')
   expect(code).toBe(0)
   expect(stdout).toContain('VIOLATED')
-  expect(oneLine(stdout).split('Passed').at(-1)).toContain('It needs 5 participants, and the base fails there too.')
+  expect(oneLine(stdout).split('Passed').at(-1)).toContain(
+    'It was found with 5 participants, and the base fails there too.',
+  )
   expect(stdout).not.toContain('.faultline')
 })
 
 test('a violation that a list of names cannot speak of is shown and is unknown, and hides no failure', async () => {
   const { code, stdout } = await check('unlisted')
   expect(code).toBe(2)
-  expect(oneLine(stdout)).toMatch(/total.* in a generated world\. It needs 3 requests\. Unknown: .*as a function/)
+  expect(oneLine(stdout)).toMatch(
+    /total.* in a generated world\. It was found with 3 requests\. Unknown: .*as a function/,
+  )
   const both = await check('unlistedAndWrong')
   expect(both.code).toBe(1)
-  expect(oneLine(both.stdout)).toContain('It needs 5 requests.')
+  expect(oneLine(both.stdout)).toContain('It was found with 5 requests.')
 })
 
 test('a limit of Faultline that a large world exceeds is no failure', async () => {
@@ -125,7 +129,7 @@ describe('a saved failure of a world', () => {
     const { code, stdout, left } = await checkAfter((source) => source)
     expect({ code, left: left.length }).toEqual({ code: 1, left: 1 })
     expect(stdout).toContain(`.faultline/${left[0]}`)
-    expect(oneLine(stdout)).toContain('It needs 4 participants.')
+    expect(oneLine(stdout)).toContain('It was found with 4 participants.')
     expect(stdout).toMatch(/not checked/i)
   })
 
@@ -150,11 +154,37 @@ test.each(['bug', 'own'])('the report of %s is the same on any number of workers
   expect(await reportOn(3)).toBe(await reportOn(1))
 })
 
+describe('a failure that needs both size and time', () => {
+  test('is repeated by its command and by its saved failure, until its property is limited to the horizon', async () => {
+    const cwd = projectWith('archives.ts')
+    const command = 'check archives.ts/fullAndOld --quick --workers 1'
+    const { code, stdout } = await quickly(command, { cwd })
+    expect(code).toBe(1)
+    expect(oneLine(stdout)).toContain('It was found with 6 records and 86,401 ticks.')
+    const printed = /^To check it there: (?:npx )?(.*)$/m.exec(stdout)![1]!
+    expect((await shell(`${printed} --no-database`, { cwd })).stdout).toContain('86,401 ticks pass')
+    const { targets } = JSON.parse((await quickly(`${command} --json`, { cwd })).stdout)
+    expect(targets.at(-1).saved).toMatchObject([{ status: 'fails' }])
+    const limited = await shell(printed.replace('fullAndOld', 'limitedToHorizon'), { cwd })
+    expect(limited.code).toBe(0)
+  })
+})
+
+test('a constant that no world reaches is named', async () => {
+  const { code, stdout } = await quickly(`check ${model('archives.ts')}/thousand --quick --workers 1`, {
+    cwd: folder(),
+  })
+  expect(code).toBe(0)
+  expect(oneLine(stdout)).toMatch(
+    /Not checked .*the limit MOST = 1000 \(\S*archives\.ts:\d+\), which no generated world/,
+  )
+})
+
 test('a merge of shards tries the same worlds', async () => {
   const cwd = projectWith('worlds.ts')
   const { results } = await runShards('check worlds.ts/own', 2, cwd)
   const { report } = await observe(`merge ${results}`, cwd)
-  expect(oneLine(report.stdout)).toContain('It needs 5 requests.')
+  expect(oneLine(report.stdout)).toContain('It was found with 5 requests.')
   expect(report).toEqual((await observe('check worlds.ts/own --workers 1', cwd)).report)
 })
 

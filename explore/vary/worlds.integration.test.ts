@@ -1,0 +1,58 @@
+/** The time of worlds, and the sizes that they take from the constants of a design. */
+import { expect, test } from 'vitest'
+import type { Suite } from '../../properties/index.js'
+import * as archives from '../../test/cli/models/archives.js'
+import { own } from '../../test/cli/models/worlds.js'
+import { isLeapingRun } from '../walks/schedulers/index.js'
+import { joinExtents, NO_WORLDS, ScenarioSpace, WorldChecker } from './index.js'
+
+/** Checks the worlds of a seed in order, up to the first that fails, and shrinks that. */
+function search(given: unknown, worlds: number) {
+  const suite = given as Suite
+  const checker = new WorldChecker(new ScenarioSpace(suite, suite.protocol, suite.properties))
+  let extent = NO_WORLDS
+  for (let index = 0; index < worlds; index++) {
+    const request = { seed: 1, index, depth: 1_000 }
+    const { failure, extent: more } = checker.check(request)
+    extent = joinExtents(extent, more)
+    if (failure !== undefined) return { extent, shrunk: checker.shrink(request, failure) }
+  }
+  return { extent }
+}
+
+test('a bug of both size and time is found, and shrinks in size', () => {
+  const { shrunk } = search(archives.fullAndOld, 24)
+  expect(shrunk).toMatchObject({ smallest: { records: 6 }, property: 'no record is lost' })
+  expect(isLeapingRun(shrunk!.path)).toBe(true)
+})
+
+test('a property that is limited to the horizon is not judged beyond it, although time leaps for another', () => {
+  const { shrunk, extent } = search(archives.limitedToHorizon, 24)
+  expect(shrunk).toBeUndefined()
+  expect(extent.largest.ticks).toBeGreaterThan(24 * 3600)
+})
+
+test('time stops short of a leap that a handler could not catch up with', () => {
+  const { shrunk, extent } = search(archives.catchingUp, 3)
+  expect(shrunk).toBeUndefined()
+  expect(extent.largest.ticks).toBeGreaterThan(512)
+  expect(extent.largest.ticks).toBeLessThan(2 ** 30)
+})
+
+test('a bug behind a constant of 100 is found, and loses the leaps that it does not need', () => {
+  // The first world that a constant sizes is also one that leaps.
+  const { shrunk, extent } = search(archives.hundred, 2)
+  expect(extent.largest.ticks).toBeGreaterThan(1)
+  expect(shrunk).toMatchObject({ smallest: { records: 101 } })
+  expect(isLeapingRun(shrunk!.path)).toBe(false)
+})
+
+test('a constant is unreached only if no run came up to it', () => {
+  expect(search(archives.thousand, 4).extent.unreached).toMatchObject([{ code: 'MOST', value: 1_000 }])
+  expect(search(archives.hundred, 1).extent.unreached).toMatchObject([{ value: 100 }])
+  expect(search(archives.hundred, 2).extent.unreached).toEqual([])
+})
+
+test('a model without a clock has no time', () => {
+  expect(search(own, 3).extent.largest).not.toHaveProperty('ticks')
+})
