@@ -67,18 +67,24 @@ function sizesAbove({ value, limits }: SizeConstant): Sizes {
 }
 
 /** The constant that sizes the world with this number, if one does. The constants take turns. */
-function constantOfWorld({ constants }: ScenarioSpace, index: number): SizeConstant | undefined {
+function constantOfWorld(constants: readonly SizeConstant[], index: number): SizeConstant | undefined {
   const { of, are } = CONSTANT_TURNS
   if (!are.includes(index % of)) return undefined
-  const reachable = constants.sizes.filter(({ value }) => value < SIZE_MAX)
+  const reachable = constants.filter(({ value }) => value < SIZE_MAX)
   return reachable[(are.length * Math.floor(index / of) + are.indexOf(index % of)) % reachable.length]
 }
 
 /** `index` is the number of the world. Successive worlds take turns in their dimensions, so that a few cover all. */
-export function stretch(space: ScenarioSpace, index: number, random: fc.Random): Config {
+export function stretch(
+  space: ScenarioSpace,
+  constants: readonly SizeConstant[],
+  index: number,
+  random: fc.Random,
+): Config {
   const { bases, sampledBases } = space
   const starts = sampledBases.length > 0 && random.nextInt(1, 4) > 1 ? sampledBases : bases
-  return new WorldDraft(space, starts[random.nextInt(0, starts.length - 1)] as Config, index, random).stretch()
+  const start = starts[random.nextInt(0, starts.length - 1)] as Config
+  return new WorldDraft(space, start, index, constantOfWorld(constants, index), random).stretch()
 }
 
 class WorldDraft {
@@ -86,19 +92,18 @@ class WorldDraft {
   /** The properties that must hold. A change that loses one is seldom kept, since a world is judged only by these. */
   #promises: ReturnType<ScenarioSpace['promisesIn']> = []
   readonly #mayLosePromises: boolean
-  readonly #constant: SizeConstant | undefined
   readonly #sizes: Sizes
 
   constructor(
     private readonly space: ScenarioSpace,
     private config: Config,
     private readonly turn: number,
+    private readonly constant: SizeConstant | undefined,
     private readonly random: fc.Random,
   ) {
     this.#mayLosePromises = this.#oneIn(4)
-    this.#constant = constantOfWorld(space, turn)
     const isRare = turn >= RARE_TURNS.from && this.#oneIn(RARE_TURNS.odds)
-    this.#sizes = this.#constant ? sizesAbove(this.#constant) : isRare ? RARE : USUAL
+    this.#sizes = this.constant ? sizesAbove(this.constant) : isRare ? RARE : USUAL
     this.#change({})
   }
 
@@ -121,7 +126,7 @@ class WorldDraft {
 
   #drawDimensions(): ReadonlySet<Dimension> {
     // A constant needs a long run, which more nodes would make too costly.
-    if (this.#constant) return new Set<Dimension>(this.#oneIn(2) ? ['work'] : ['work', 'faults'])
+    if (this.constant) return new Set<Dimension>(this.#oneIn(2) ? ['work'] : ['work', 'faults'])
     const { fields } = this.space
     const hasNodes = fields.some(({ name, field }) => 'least' in field && this.#countedBy(name, field) === 'nodes')
     const possible = DIMENSIONS.filter((each) => each !== 'nodes' || hasNodes)
@@ -166,7 +171,7 @@ class WorldDraft {
     // A count of zero switches a feature off, and a bound of zero is an assumption. Neither is a size.
     if (counted === 'timeouts' ? this.#cluster!.budgets.timeout === 0 : own <= 0) return
     // The world must outgrow its constant, so that stays as it is.
-    if (counted === undefined && name === this.#constant?.field) return
+    if (counted === undefined && name === this.constant?.field) return
     const { nodes, work, count, timeouts } = this.#sizes
     if (counted === 'timeouts') raise(own + timeouts.min, own + timeouts.max)
     if (counted === 'nodes' && dimensions.has('nodes')) raise(Math.max(own + 1, nodes.min), nodes.max)
