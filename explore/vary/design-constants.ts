@@ -26,7 +26,13 @@ const CLEAREST_FIRST: readonly Limited[] = ['collection', 'counter', 'unknown']
 const known = new WeakMap<Suite, Map<AnyProtocol, SourceConstants>>()
 
 /** `sizes` has each value above the small ones once. Those that are known to limit a size come first, in ascending order. */
-export function designConstantsOf(suite: Suite, protocol: AnyProtocol): SourceConstants {
+export function designConstantsOf({
+  suite,
+  protocol,
+}: {
+  readonly suite: Suite
+  readonly protocol: AnyProtocol
+}): SourceConstants {
   const ofSuite = getOrInsert(known, suite, () => new Map<AnyProtocol, SourceConstants>())
   return getOrInsert(ofSuite, protocol, () => readConstants(suite, protocol))
 }

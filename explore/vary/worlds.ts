@@ -5,12 +5,14 @@
 import * as fc from 'fast-check'
 import { withDefaultSettings } from '../../kernel/base/index.js'
 import { type AnyProtocol, catchModelError, ModelError } from '../../kernel/index.js'
+import type { SourceConstants } from '../../kernel/user-code/source/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { isLimitedToHorizon } from '../../properties/internal.js'
 import type { Trace } from '../../traces/index.js'
 import { reproduceRun } from '../following/reproduce.js'
 import { storedRunOfTrace } from '../following/stored-run.js'
 import { FAST_CHECK_SETTINGS } from '../random/sample/fast-check-settings.js'
+import { designConstantsOf } from './design-constants.js'
 import { failureIn, type ShrunkWorld, shrinkWorld, type WorldFailure } from './shrink-world.js'
 import { smallerWorlds } from './smaller-worlds.js'
 import type { ScenarioSpace } from './space.js'
@@ -57,13 +59,14 @@ const runSeed = ({ seed, index }: WorldRequest): number => (seed + index) | 0
 class Worlds extends fc.Arbitrary<Config> {
   constructor(
     private readonly space: ScenarioSpace,
+    private readonly constants: SourceConstants,
     private readonly index: number,
   ) {
     super()
   }
 
   generate(random: fc.Random): fc.Value<Config> {
-    return new fc.Value(stretch(this.space, this.index, random), undefined)
+    return new fc.Value(stretch(this.space, this.constants.sizes, this.index, random), undefined)
   }
 
   canShrinkWithoutContext(_: unknown): _ is Config {
@@ -103,14 +106,18 @@ export function failsToo(
 }
 
 export class WorldChecker {
-  constructor(private readonly space: ScenarioSpace) {}
+  /** A copy of a model does not know its source, so it needs the `constants` of the original. */
+  constructor(
+    private readonly space: ScenarioSpace,
+    private readonly constants: SourceConstants = designConstantsOf(space),
+  ) {}
 
   check(request: WorldRequest): WorldResult {
     const config = this.space.abbreviate(this.#generate(request))
     // A violation of the contract says more than that of a lemma.
     const properties = this.#promisesIn(config).toSorted((a, b) => Number(a.lemma ?? false) - Number(b.lemma ?? false))
-    const { constants, protocol } = this.space
-    const mayLeap = protocol.definition.clock !== undefined && !properties.every(isLimitedToHorizon)
+    const { constants, space } = this
+    const mayLeap = space.protocol.definition.clock !== undefined && !properties.every(isLimitedToHorizon)
     const options = { depth: request.depth, scales: mayLeap ? scalesOfWorld(request.index, constants.largest) : [] }
     const runs = typeof config === 'string' ? undefined : this.#runsIn(config, properties, options)
     if (runs === undefined) return { work: WORK.setup, extent: NO_WORLDS }
@@ -121,7 +128,7 @@ export class WorldChecker {
   }
 
   shrink(request: WorldRequest, failure: WorldFailure, shouldStop = (): boolean => false): ShrunkWorld {
-    const worlds = new Worlds(this.space, request.index)
+    const worlds = new Worlds(this.space, this.constants, request.index)
     const isFailed = ({ name }: AnyProperty): boolean => (failure.property ?? name) === name
     return shrinkWorld(this.#generate(request), failure, {
       smallerThan: (config) => [...worlds.shrink(config)].map(({ value }) => value),
@@ -134,7 +141,9 @@ export class WorldChecker {
 
   #generate({ seed, index }: WorldRequest): Config {
     const parameters = { seed, path: String(index), numRuns: 1, unbiased: true }
-    return withDefaultSettings(FAST_CHECK_SETTINGS, () => fc.sample(new Worlds(this.space, index), parameters))[0]!
+    return withDefaultSettings(FAST_CHECK_SETTINGS, () =>
+      fc.sample(new Worlds(this.space, this.constants, index), parameters),
+    )[0]!
   }
 
   #promisesIn(config: string | object): AnyProperty[] {
