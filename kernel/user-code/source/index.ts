@@ -7,6 +7,7 @@ export { findConstants, type Limited, type SizeConstant, type SourceConstants } 
 export { findKeyInCall, loadSource, readSourceText, type SourceFile } from './file.js'
 export { withImportedFiles } from './imports.js'
 export { inspectResultUse, type ResultUse } from './lost-results.js'
+export { constantsIn } from './mentioned-numbers.js'
 export { type CodePart, findStatefulWrite } from './module-state.js'
 export { findOutsideWrite } from './outside-state.js'
 export { findConstantTests, findPropertyVariables, type LocatedSlip, predicatesOf } from './property-lint.js'
