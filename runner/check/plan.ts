@@ -5,9 +5,9 @@
  */
 import { isLiveness } from '../../properties/index.js'
 import { expectApplicableFaults } from '../loading/fault-budgets.js'
+import { withTimeOfRun } from '../loading/leaping-target.js'
 import { resolveProject } from '../loading/project-groups.js'
 import type { CheckFileOutput } from '../loading/project-result.js'
-import { withTimeOfRun } from '../loading/leaping-target.js'
 import { allTargets, resolveTargetGroups, type Target, type TargetGroup } from '../loading/targets.js'
 import { UsageError } from '../platform/errors.js'
 import { type GroupPlans, groupPlans, largestPlan } from './group-plans.js'

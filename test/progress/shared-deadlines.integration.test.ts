@@ -67,11 +67,7 @@ const isSafe = always<View>(
 const small = { tosses: 0, deadline: 9, isWrong: false }
 const large = { ...small, tosses: 12 }
 
-async function check(
-  configs: { readonly [name: string]: Config },
-  flags: Partial<CheckFlags>,
-  properties: Property<View>[] = [isSafe],
-) {
+async function check(configs: { readonly [name: string]: Config }, flags: Partial<CheckFlags>) {
   const { outcomes } = await checkInProcess(suite(lease(configs), [isSafe]), { guided: 0, ...flags })
   return { outcomes, verdicts: outcomes.map(({ verdict }) => verdict) }
 }
