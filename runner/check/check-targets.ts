@@ -11,7 +11,7 @@ import { warn } from '../platform/environment.js'
 import type { JobRunner } from '../workers/deadline.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
-import type { Turn } from './beyond/policy.js'
+import type { StageTurn } from './beyond/policy.js'
 import { BeyondScope } from './beyond/stage.js'
 import type { DetailSelector, ViolationsSoFar } from './early-violations.js'
 import { searchSuites } from './first-search/run.js'
@@ -64,7 +64,7 @@ export async function checkTargets(
 
   const runRoundOf = (due: readonly ScheduledTarget[]) => giveRound(session, due, onViolations)
   const beyond = new BeyondScope(checkPlan, planned, worldContextOf(session, selectDetails))
-  const goBeyond = async (turn: Turn, suites?: readonly Suite[]): Promise<void> => {
+  const goBeyond = async (turn: StageTurn, suites?: readonly Suite[]): Promise<void> => {
     const outcomes = targets.flatMap(({ result }) => result?.outcome ?? [])
     await beyond.take(turn, outcomes, suites)
     for (const { lead, findings } of beyond.searches)

@@ -17,7 +17,7 @@ import { needsDirectRuns } from '../direct-runs.js'
  * pauses; and after the work that each of the others names. These searches are cheap beside the later rounds, which a time limit may
  * never finish.
  */
-export type Turn = 'saved' | 'pause' | 'first search' | 'first round' | 'second round' | 'last round'
+export type StageTurn = 'saved' | 'pause' | 'first search' | 'first round' | 'second round' | 'last round'
 
 export interface Failure {
   /** The configuration in which it occurs. */
@@ -28,10 +28,10 @@ export interface Failure {
   readonly isSharedByBase?: boolean | undefined
 }
 
-export interface Policy {
+export interface ScopePolicy {
   /** Whether the configuration gets this search. */
   appliesTo(target: Target): boolean
-  readonly turns: readonly Turn[]
+  readonly turns: readonly StageTurn[]
   /** What it may spend in a check of this many runs, on a suite with this many configurations. */
   limitsAt(runs: number, configs: number): Readonly<Record<string, number>>
   /** Whether the failure would fail the check. A search judges only the properties whose violation could. */
@@ -82,7 +82,7 @@ export const BEYOND = {
       return !needsComparison(target, property.name) && !isLimited
     },
   },
-} satisfies Record<string, Policy>
+} satisfies Record<string, ScopePolicy>
 
 /** Whether the property is searched beyond the horizon. A shipped one of a shipped protocol is left to our own tests. */
 export const isJudgedPastHorizon = (target: Target, property: AnyProperty): boolean =>

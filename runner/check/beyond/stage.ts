@@ -7,7 +7,7 @@ import type { TargetOutcome } from '../target-outcome.js'
 import type { FurtherSearch, WorldContext } from '../worlds/findings.js'
 import { BoundsSearch } from '../worlds/raised-search.js'
 import { WorldSearch } from '../worlds/search.js'
-import { BEYOND, type Turn } from './policy.js'
+import { BEYOND, type StageTurn } from './policy.js'
 
 export class BeyondScope {
   readonly searches: readonly FurtherSearch[]
@@ -28,7 +28,7 @@ export class BeyondScope {
    * `named` are the outcomes of the check's own targets so far. Only a suite that would pass is searched, or one that violates nothing
    * but lemmas. If `suites` are given, the others wait.
    */
-  async take(turn: Turn, named: readonly TargetOutcome[], suites?: readonly Suite[]): Promise<void> {
+  async take(turn: StageTurn, named: readonly TargetOutcome[], suites?: readonly Suite[]): Promise<void> {
     for (const search of this.searches) {
       const { policy, lead, findings } = search
       if (!policy.turns.includes(turn) || suites?.includes(lead.suite) === false) continue

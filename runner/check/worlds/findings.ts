@@ -7,7 +7,7 @@ import type { AnyProperty } from '../../../properties/index.js'
 import type { Target } from '../../loading/targets.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import { answerTo, type JobRunner, SHRINK_GRACE } from '../../workers/deadline.js'
-import type { Policy, Turn } from '../beyond/policy.js'
+import type { ScopePolicy, StageTurn } from '../beyond/policy.js'
 import { isMisjudged } from '../direct-runs.js'
 import { breaksContract, hasUnexpectedViolation } from '../goal.js'
 import type { SamplingPlan } from '../sampling-plan.js'
@@ -21,12 +21,12 @@ export interface WorldContext extends JobRunner {
 
 /** A search of one suite beyond its named configurations. */
 export interface FurtherSearch {
-  readonly policy: Policy
+  readonly policy: ScopePolicy
   /** The suite's first configuration in the check. */
   readonly lead: Target
   readonly findings: WorldFindings
   /** `outcomes` are those of the suite's configurations so far. */
-  take(turn: Turn, outcomes: readonly TargetOutcome[]): Promise<void>
+  take(turn: StageTurn, outcomes: readonly TargetOutcome[]): Promise<void>
   /** Adds what the search did to the outcome of a configuration that reports it. Any other is returned as it is. */
   addTo(outcome: TargetOutcome): TargetOutcome
 }
@@ -73,7 +73,7 @@ export class WorldFindings {
 
   /** `open` are the properties that are still judged. */
   constructor(
-    private readonly policy: Policy,
+    private readonly policy: ScopePolicy,
     private readonly context: WorldContext,
     public open: readonly AnyProperty[],
   ) {}

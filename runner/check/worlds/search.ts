@@ -21,7 +21,7 @@ import type { Target } from '../../loading/targets.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import { reportPhase } from '../../platform/activity/index.js'
 import { answerTo, consumeBatches, SHRINK_GRACE } from '../../workers/deadline.js'
-import { BEYOND, type Turn } from '../beyond/policy.js'
+import { BEYOND, type StageTurn } from '../beyond/policy.js'
 import { PHASE_BUDGETS } from '../budgets.js'
 import { runDirectly } from '../direct-runs.js'
 import type { TargetOutcome, WorldsOutcome } from '../target-outcome.js'
@@ -39,7 +39,7 @@ interface FailedJob {
 }
 
 /** Whether the turn precedes the direct runs, and so must use a copy of the model. */
-const isEarly = (turn: Turn): boolean => turn === 'pause' || turn === 'first search'
+const isEarly = (turn: StageTurn): boolean => turn === 'pause' || turn === 'first search'
 
 export class WorldSearch implements FurtherSearch {
   readonly policy = BEYOND.worlds
@@ -65,7 +65,7 @@ export class WorldSearch implements FurtherSearch {
     this.findings = new WorldFindings(this.policy, context, this.#checked)
   }
 
-  async take(turn: Turn): Promise<void> {
+  async take(turn: StageTurn): Promise<void> {
     const { findings } = this
     if (turn === 'saved') return this.#replaySaved()
     let ofLemma: FailedJob | undefined
@@ -112,7 +112,7 @@ export class WorldSearch implements FurtherSearch {
     }
   }
 
-  #jobAt(index: number, turn: Turn): JobOnWorld {
+  #jobAt(index: number, turn: StageTurn): JobOnWorld {
     const { seed, reproduction } = this.plan
     const copy = isEarly(turn) ? 'kept' : undefined
     return {
@@ -123,7 +123,7 @@ export class WorldSearch implements FurtherSearch {
   }
 
   /** Checks further worlds until one fails, or the work of the turn is spent. The one that fails is not yet accepted. */
-  async #findFailure(turn: Turn): Promise<FailedJob | undefined> {
+  async #findFailure(turn: StageTurn): Promise<FailedJob | undefined> {
     const { inPause, byFirstRound, inAll } = this.policy.limitsAt(this.plan.runs, this.configs.length)
     const limit = turn === 'pause' ? inPause : turn === 'second round' ? inAll : byFirstRound
     if (this.#work >= limit || this.#interrupted !== undefined) return undefined
