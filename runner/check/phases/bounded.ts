@@ -18,6 +18,7 @@ import { extendedStatesOf } from '../../proofs/extended-search.js'
 import { requiresProof } from '../../proofs/requirement.js'
 import { awaitJob, SHRINK_GRACE } from '../../workers/deadline.js'
 import type { CheckPhase } from '../check-state.js'
+import { decisiveAmong } from '../goal.js'
 import { isSearchedOut } from '../proof.js'
 import { searchesAssertions } from './runs.js'
 import { unshrunkFindings } from './shrink.js'
@@ -39,9 +40,8 @@ export const searchWithinLimit: CheckPhase = {
     if (requiresProof(target) && open.every(({ name }) => (ledger.about(name).searched?.limit ?? 0) >= states)) return
     const extendedStates = extendedStatesOf(state)
     state.announce(`search of up to ${count(extendedStates ?? states, 'state')}`)
-    const pastLemmas = target.caughtBy === null && state.plan.goal.stopsAt !== 'violation'
     const limits = { states, ...(extendedStates && { extendedStates }), ...(callsMax && { callsMax }) }
-    const options = { ...limits, restrictionStates, skipsSymbolic, pastLemmas }
+    const options = { ...limits, restrictionStates, skipsSymbolic, until: decisiveAmong(state.plan.goal, target) }
     const job = pool.run({ type: 'bounded', target: { ...wire, properties }, ...options })
     const result = await awaitJob(pool, job, stop, SHRINK_GRACE)
     if ('lost' in result) {

@@ -5,34 +5,28 @@
 import { ModelError } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { Target } from '../../loading/targets.js'
-import type { WorkerPool } from '../../workers/pool.js'
-import type { Stop } from '../../workers/stop.js'
+import { wireTarget } from '../../loading/wire-target.js'
+import { answerTo, type JobRunner, SHRINK_GRACE } from '../../workers/deadline.js'
+import type { ScopePolicy, StageTurn } from '../beyond/policy.js'
+import { isMisjudged } from '../direct-runs.js'
 import { breaksContract, hasUnexpectedViolation } from '../goal.js'
 import type { SamplingPlan } from '../sampling-plan.js'
-import type { TargetOutcome } from '../target-outcome.js'
+import type { FailedWorld, TargetOutcome } from '../target-outcome.js'
+import { shippedBaseOf } from './shipped-base.js'
 
-/**
- * The saved failures come before all rounds, `first` follows the first round, `rest` the second, and `last` the end of all. The
- * searches are cheap beside the later rounds, which a time limit may never finish.
- */
-export type WorldTurn = 'saved' | 'first' | 'rest' | 'last'
-
-/** The ordinary check of one world. With `usesDatabase`, it replays that world's saved failures. */
-export type WorldCheck = (target: Target, plan: SamplingPlan, usesDatabase: boolean) => Promise<TargetOutcome>
-
-export interface WorldContext {
-  readonly pool: WorkerPool
-  readonly stop: Stop
-  readonly checkWorld: WorldCheck
+export interface WorldContext extends JobRunner {
+  /** The ordinary check of one world. With `usesDatabase`, it replays that world's saved failures. */
+  readonly checkWorld: (target: Target, plan: SamplingPlan, usesDatabase: boolean) => Promise<TargetOutcome>
 }
 
 /** A search of one suite beyond its named configurations. */
 export interface FurtherSearch {
+  readonly policy: ScopePolicy
   /** The suite's first configuration in the check. */
   readonly lead: Target
   readonly findings: WorldFindings
   /** `outcomes` are those of the suite's configurations so far. */
-  take(turn: WorldTurn, outcomes: readonly TargetOutcome[]): Promise<void>
+  take(turn: StageTurn, outcomes: readonly TargetOutcome[]): Promise<void>
   /** Adds what the search did to the outcome of a configuration that reports it. Any other is returned as it is. */
   addTo(outcome: TargetOutcome): TargetOutcome
 }
@@ -43,7 +37,30 @@ const hasFailed = ({ properties, error }: TargetOutcome): boolean =>
 /** A property that lists configurations by name is `unknown` if it is violated in one that has no name. */
 export const isUnlisted = ({ cause }: TargetOutcome['properties'][number]): boolean => cause === 'unlisted'
 
-export const hasFinding = (outcome: TargetOutcome): boolean => hasFailed(outcome) || outcome.properties.some(isUnlisted)
+/** A property that searches would misjudge is not searched, so its failure is neither confirmed nor refuted. */
+const hasFinding = (outcome: TargetOutcome): boolean =>
+  hasFailed(outcome) || outcome.properties.some((each) => isUnlisted(each) || isMisjudged(outcome.direct, each))
+
+/**
+ * Has the ordinary check repeat a failure, and asks whether the shipped base has it too. Returns `undefined` if that check finds
+ * nothing. `property` is absent if the model threw.
+ */
+export async function confirmFailure(
+  context: WorldContext,
+  target: Target,
+  plan: SamplingPlan,
+  { property, ...origin }: Pick<FailedWorld, 'path' | 'smallest'> & { readonly property: string | undefined },
+): Promise<TargetOutcome | undefined> {
+  const checked = await context.checkWorld(target, plan, false)
+  // A stop must not turn a failure into a pass, so the check that it interrupted stands, with the verdict `unknown`.
+  if (!hasFinding(checked) && context.stop.reason() === undefined) return undefined
+  const { seed, depth } = plan
+  const trace = property === undefined ? undefined : checked.counterexamples.get(property)
+  const failure = { seed, depth, path: origin.path ?? 0, trace }
+  const job = { type: 'baseFailure', target: wireTarget(target, plan.faults), property, failure } as const
+  const base = shippedBaseOf(target.suite, property) && (await answerTo(context, job, SHRINK_GRACE))
+  return { ...checked, world: { ...origin, seed, depth, ...(base?.isSharedByBase && { isSharedByBase: true }) } }
+}
 
 export class WorldFindings {
   /** The check that fails the suite. */
@@ -51,9 +68,15 @@ export class WorldFindings {
   /** The first check whose failure the shipped base has too. It changes no verdict. */
   advice: TargetOutcome | undefined
   #undecided: TargetOutcome | undefined
+  /** The replays of saved failures that have found nothing, each with the configuration that reports it. */
+  readonly #replays: { readonly config: Target; readonly outcome: TargetOutcome }[] = []
 
   /** `open` are the properties that are still judged. */
-  constructor(public open: readonly AnyProperty[]) {}
+  constructor(
+    private readonly policy: ScopePolicy,
+    private readonly context: WorldContext,
+    public open: readonly AnyProperty[],
+  ) {}
 
   /** The further target of the check, if there is one. A failure says more than a violation that is `unknown`. */
   get result(): TargetOutcome | undefined {
@@ -63,8 +86,7 @@ export class WorldFindings {
   /** Takes a check that has a finding, or that a stop interrupted before it could confirm one. */
   add(outcome: TargetOutcome): void {
     const { world, target, properties, error } = outcome
-    // Shrinking may end in a named configuration, where any model must keep its promises.
-    if (world?.isSharedByBase && target.isWorld) {
+    if (!this.policy.counts({ target, isSharedByBase: world?.isSharedByBase })) {
       if (hasFinding(outcome)) this.advice ??= outcome
     } else if (hasFinding(outcome) && !hasFailed(outcome)) this.#undecided ??= outcome
     else {
@@ -73,6 +95,21 @@ export class WorldFindings {
       if (error !== undefined || breaksContract(properties)) this.open = []
       else this.dropLemmas()
     }
+  }
+
+  /** Replays the saved failures of the target. The plan adds a short check, in case an edit has only moved the bug. */
+  async replay(config: Target, target: Target, plan: SamplingPlan, smallest?: FailedWorld['smallest']): Promise<void> {
+    const world = { seed: plan.seed, path: undefined, depth: plan.depth, ...(smallest && { smallest }) }
+    const outcome = { ...(await this.context.checkWorld(target, plan, true)), world }
+    if (!hasFinding(outcome)) this.#replays.push({ config, outcome })
+    // A violation of the contract takes the place of one of a lemma, and of no other.
+    else if (this.open.length > 0) this.add(outcome)
+  }
+
+  /** Adds the saved failures that were not reproduced to the outcome of the configuration that reports them. */
+  withSaved(named: TargetOutcome): TargetOutcome {
+    const saved = this.#replays.flatMap(({ config, outcome }) => (config === named.target && outcome.saved) || [])
+    return saved.length === 0 ? named : { ...named, saved: [...(named.saved ?? []), ...saved] }
   }
 
   close(properties: readonly AnyProperty[]): void {

@@ -9,16 +9,13 @@ import { isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.
 import { ModelError } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { Target } from '../../loading/targets.js'
-import { wireTarget } from '../../loading/wire-target.js'
-import { awaitJob } from '../../workers/deadline.js'
 import { hasUnexpectedViolation } from '../goal.js'
 import { safetyPhases } from '../phases/index.js'
 import type { SamplingPlan } from '../sampling-plan.js'
 import { TargetCheck } from '../target-check.js'
 import type { TargetOutcome } from '../target-outcome.js'
-import { hasFinding, isUnlisted, type WorldContext } from './findings.js'
+import { confirmFailure, isUnlisted, type WorldContext } from './findings.js'
 import type { RaisableBounds } from './raised-target.js'
-import { shippedBaseOf } from './shipped-base.js'
 
 export interface RaisedEffort {
   readonly runs: number
@@ -79,38 +76,20 @@ export class RaisedProbe {
   }
 
   /** Checks the failure as the printed command does. Returns `undefined` if that check finds nothing. */
-  async confirm(
-    { target: whole, property, path }: RaisedFailure,
-    effort: RaisedEffort,
-  ): Promise<TargetOutcome | undefined> {
-    const { stop, checkWorld } = this.context
+  confirm({ target: whole, property, path }: RaisedFailure, effort: RaisedEffort): Promise<TargetOutcome | undefined> {
     const target = property === undefined ? whole : { ...whole, properties: [property] }
     const limits = path === undefined ? { runs: effort.runs, searchStates: effort.states } : { start: path }
-    const checked = await checkWorld(target, this.#planOf(target, limits), false)
-    // A stop must not turn a failure into a pass, so the check that it interrupted stands, with the verdict `unknown`.
-    if (!hasFinding(checked) && stop.reason() === undefined) return undefined
-    const isSharedByBase = await this.#isSharedByBase(checked, property, path)
-    return { ...checked, world: { ...this.#origin(path), ...(isSharedByBase && { isSharedByBase }) } }
+    return confirmFailure(this.context, target, this.planOf(target, limits), { property: property?.name, path })
   }
 
-  /** Replays the saved failures of the target. It also gets a short check, in case an edit has only moved the bug. */
-  async replay(target: Target, { runs, states }: RaisedEffort): Promise<TargetOutcome> {
-    const checked = await this.context.checkWorld(target, this.#planOf(target, { runs, searchStates: states }), true)
-    return { ...checked, world: this.#origin(undefined) }
-  }
-
-  #origin(path: number | undefined) {
-    return { seed: this.plan.seed, path, depth: this.plan.depth }
-  }
-
-  #planOf({ replacedBudgets: faults }: Target, limits: Partial<SamplingPlan>): SamplingPlan {
+  planOf({ replacedBudgets: faults }: Target, limits: Partial<SamplingPlan>): SamplingPlan {
     return { ...this.plan, ...limits, faults }
   }
 
   async #check(target: Target, limits: Pick<SamplingPlan, 'start' | 'runs' | 'searchStates'>): Promise<ProbeResult> {
     const { pool, stop } = this.context
     if (stop.reason() !== undefined) return { runs: 0, failure: undefined }
-    const plan = this.#planOf(target, { ...limits, proofStates: 0, goal: { ...this.plan.goal, stopsAt: 'violation' } })
+    const plan = this.planOf(target, { ...limits, proofStates: 0, goal: { ...this.plan.goal, stopsAt: 'violation' } })
     // Only shrinking decides whether a run that cannot finish is a violation. Any other finding needs no trace yet.
     const isShrunk = (name: string): boolean =>
       target.properties.some((each) => each.name === name && isQuiescenceProperty(each))
@@ -125,20 +104,5 @@ export class RaisedProbe {
     // Higher bounds may need more timers or memory than a search allows, which says nothing about the model.
     const hasThrown = error instanceof ModelError && !(error instanceof LimitExceeded)
     return { runs, failure: hasThrown ? { target, property, path: ledger.error?.origin?.run } : undefined }
-  }
-
-  async #isSharedByBase(
-    checked: TargetOutcome,
-    property: AnyProperty | undefined,
-    path: number | undefined,
-  ): Promise<boolean> {
-    const { pool, stop } = this.context
-    const { target, counterexamples } = checked
-    if (shippedBaseOf(target.suite, property) === undefined) return false
-    const trace = property && counterexamples.get(property.name)
-    const failure = { ...this.#origin(path), path: path ?? 0, property: property?.name, trace }
-    const job = pool.run({ type: 'raisedBase', target: wireTarget(target, target.replacedBudgets), failure })
-    const result = await awaitJob(pool, job, stop)
-    return 'answer' in result && result.answer.isSharedByBase
   }
 }
