@@ -3,6 +3,7 @@
  * compares a failure there, or with raised bounds, with the shipped base.
  */
 import {
+  designConstantsOf,
   failsToo,
   ScenarioSpace,
   type SharedFailure,
@@ -58,7 +59,8 @@ const WATCHDOG_SECONDS = { world: 30, shrinkWorld: 300 }
 /** Throws `WorkerLost` if the job takes too long. */
 export async function answerWorldJob(job: WorldJob, shouldStop: () => boolean): Promise<WorldResult | ShrunkWorld> {
   const { suite, protocol, properties } = await loadWireTarget(job.target)
-  const checker = new WorldChecker(new ScenarioSpace(suite, protocol, properties))
+  const constants = designConstantsOf(await loadWireTarget({ ...job.target, copy: undefined }))
+  const checker = new WorldChecker(new ScenarioSpace(suite, protocol, properties), constants)
   const seconds = WATCHDOG_SECONDS[job.type]
   const answer = () =>
     job.type === 'world' ? checker.check(job.request) : checker.shrink(job.request, job.failure, shouldStop)
