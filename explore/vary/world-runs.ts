@@ -20,6 +20,8 @@ import { leapingClockOf } from './world-time.js'
 
 /** A run is cut short at this much work. With a network that repeats messages, one step may call hundreds of handlers. */
 const RUN_WORK_MAX = 3_000
+/** The calls that show a handler to be too slow for a leap take about as long as this much work. */
+const SLOW_WORK = 6_000
 /** The ways of assigning the nodes and clients of a run to those of another world that are tried. */
 const ASSIGNMENTS_MAX = 2
 
@@ -62,7 +64,7 @@ export class WorldRuns {
     config: string | object,
     { depth, faults, scales = [] }: WorldOptions,
   ) {
-    const time = scales.length > 0 && leapingClockOf(buildCluster(protocol, { config }))
+    const time = scales.length > 0 && leapingClockOf(buildCluster(protocol, { config }), scales)
     // The check that repeats a failure has the guards, and the named configurations have had them too.
     this.sampler = new Sampler(protocol, properties, { config, ...(faults && { faults }), ...time, checkPurity: false })
     this.#depth = depth
@@ -72,7 +74,7 @@ export class WorldRuns {
   /** A step is about one unit, and a call of a handler whose result was not cached is several more. */
   get work(): number {
     const { handlerCalls, wideWork } = this.sampler.system.reactions
-    const slowWork = this.#isTooSlow ? RUN_WORK_MAX : 0
+    const slowWork = this.#isTooSlow ? SLOW_WORK : 0
     return this.#stepWork + CALL_WORK * handlerCalls + stepsOfWideWork(wideWork) + slowWork
   }
 

@@ -3,6 +3,7 @@
  * tick by tick is seen to be slow while it is still affordable. Every scale costs a run, so most worlds stop at the one that passes
  * the constants of the design.
  */
+import type { SystemOptions } from '../../kernel/index.js'
 import type { Cluster } from '../../kernel/system/index.js'
 import { CatchUpLimit } from '../../kernel/system/time/index.js'
 import { NEAR_TICKS } from '../bounded/deadline-searcher.js'
@@ -15,7 +16,7 @@ const EVERY_SCALE = { fromTurn: 24, odds: 3 }
 /** Most leaps are far below the longest of their scale, so that must exceed a constant by this factor. */
 const MARGIN = 16
 /** The time that the slow calls of handlers may take in one world. */
-const SLOW_CALLS_MS = 50
+const SLOW_CALLS_MS = 20
 
 /** The scales of the world with this number, as indices of `LONGEST_LEAPS`. Empty if it stays within the horizon. */
 export function scalesOfWorld(index: number, largestConstant: number): number[] {
@@ -28,8 +29,8 @@ export function scalesOfWorld(index: number, largestConstant: number): number[] 
 /** The scales that repeat the run with this number. */
 export const scalesOfRun = (path: number): number[] => (isLeapingRun(path) ? [scaleOfLeapingRun(path)] : [])
 
-/** The options of a system in which time leaps. */
-export const leapingClockOf = ({ clock }: Pick<Cluster, 'clock'>) => ({
-  lastTick: LAST_LEAPING_TICK,
-  catchUpLimit: new CatchUpLimit(clock!.horizon + NEAR_TICKS, SLOW_CALLS_MS),
-})
+/** The options of a system in which time leaps. Any handler can afford the first scale, so no result there depends on the machine. */
+export function leapingClockOf({ clock }: Cluster, scales: readonly number[]): SystemOptions {
+  const slowCallsMs = scales.some((scale) => scale > 0) ? SLOW_CALLS_MS : Infinity
+  return { lastTick: LAST_LEAPING_TICK, catchUpLimit: new CatchUpLimit(clock!.horizon + NEAR_TICKS, slowCallsMs) }
+}
