@@ -19,7 +19,7 @@ const singleTicks = everyStep<LeaseView>('single ticks', (before, after) => afte
 async function searched(property: unknown, earlyBy = 0) {
   const subject = suite(leaseServer({ ttl: TTL, earlyBy }), [property] as never)
   const { verdict, traces } = await exhaust(subject, { workers: 1, database: false })
-  return [verdict, (traces[0] as Trace | undefined)?.steps.at(-1)!.time]
+  return [verdict, (traces[0] as Trace | undefined)?.steps.at(-1)?.time]
 }
 
 test('a correct lease of thirty days refines a ticking specification, unless it is granted one tick early', async () => {
