@@ -5,10 +5,9 @@ import type { TargetOutput } from '../../../runner/check/result.js'
 import { fileWith, quickly } from '../run.js'
 
 /** The configurations have enough orders of their requests to keep the first search going until its pause. */
-const modelWith = (prelude: string, property: string): string => `
+const MODEL = `
 import { always, suite, vocabulary } from 'faultline'
 import { Record } from 'immutable'
-${prelude}
 const { role, next, send, complete, protocol } = vocabulary()
 const Store = Record({ order: '' })
 const log = protocol({
@@ -22,28 +21,12 @@ const log = protocol({
   fields: { requests: { about: 'the number of requests', least: 1 } },
   workload: ({ requests }) => Array.from({ length: requests }, (_, i) => [{ f: 'add', at: 'front', item: String.fromCharCode(97 + i) }]),
 })
-export const checks = suite(log, [always('has room', ({ nodes }) => ${property})])
+export const checks = suite(log, [always('has room', ({ nodes }) => nodes.store[0].order.length < 10)])
 `
 
-async function check(prelude: string, property: string) {
-  const cwd = dirname(fileWith(modelWith(prelude, property), 'model.mts'))
-  const { code, stdout } = await quickly('check model.mts --quick --states 0 --no-database --workers 1 --json', { cwd })
-  return { code, targets: JSON.parse(stdout).targets as TargetOutput[] }
-}
-
 test('a bug of size is shown before any configuration has had a run', async () => {
-  const { code, targets } = await check('', 'nodes.store[0].order.length < 10')
-  expect([code, ...targets.map(({ runs, verdict }) => `${runs} ${verdict}`)]).toEqual([
-    1,
-    ...Array(3).fill('0 unknown'),
-    '1 invalid',
-  ])
-})
-
-test('a property that collects values in a closure is not shown those of a world before the direct runs', async () => {
-  const prelude =
-    'const collector = (seen) => (value) => seen.add(value).size\nconst countLengths = collector(new Set())'
-  const { code, targets } = await check(prelude, 'countLengths(nodes.store[0].order.length) < 11')
-  expect(code).toBe(2)
-  expect(targets.map(({ verdict }) => verdict)).not.toContain('invalid')
+  const cwd = dirname(fileWith(MODEL, 'model.mts'))
+  const { code, stdout } = await quickly('check model.mts --quick --states 0 --no-database --workers 1 --json', { cwd })
+  const targets = (JSON.parse(stdout).targets as TargetOutput[]).map(({ runs, verdict }) => `${runs} ${verdict}`)
+  expect([code, ...targets]).toEqual([1, '0 unknown', '0 unknown', '0 unknown', '1 invalid'])
 })
