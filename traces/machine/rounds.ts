@@ -1,5 +1,5 @@
 /** Folds the repeated rounds of a machine's run, by the same rule as those of a protocol. */
-import { BLOCK_VARIABLE } from '../../kernel/machine-adapter/internal.js'
+import { BLOCK_VARIABLE } from '../../kernel/machine/processes/index.js'
 import { changesBetween } from '../changes.js'
 import { referencedSteps } from '../render/calls.js'
 import { foldRounds, type RepeatedRounds, type ShapedRow } from '../render/repeated-rounds.js'

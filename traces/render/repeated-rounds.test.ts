@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { BLOCK_VARIABLE } from '../../kernel/machine-adapter/internal.js'
+import { BLOCK_VARIABLE } from '../../kernel/machine/processes/index.js'
 import { type Effects, Story, type TraceHead } from '../../test/traces/story.js'
 import { citeStep, explanationFields } from '../explanation/index.js'
 import { MACHINE_TRACE_FORMAT, MACHINE_TRACE_VERSION, type MachineTraceFile } from '../machine/index.js'
