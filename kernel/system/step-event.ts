@@ -32,7 +32,7 @@ export type StepEvent<Message = { readonly type: string }> =
   | { readonly type: 'clock'; readonly node: NodeId; readonly by: number }
   | { readonly type: 'giveUp'; readonly client: string }
   | { readonly type: 'partition'; readonly groups: readonly (readonly NodeId[])[] }
-  // A rule sees a leap as single ticks, so `by` is never present.
+  // Only the lines of a script see `by`. A rule sees a leap as single ticks.
   | { readonly type: 'tick'; readonly by?: number }
   | { readonly type: Exclude<EventsWith<{ of: 'nothing' }>, 'tick'> }
 
@@ -45,10 +45,9 @@ export interface ActionEvent {
 
 /**
  * Returns a number that determines the `StepEvent` without a state. It is the event itself, except that an invocation
- * names its operation in place of its client, and a leap is a single tick.
+ * names its operation in place of its client.
  */
 export function stepEventKey(system: System, before: State, event: number): number {
-  if (kindOf(event) === EVENT.tick) return eventOf(EVENT.tick, 0)
   if (kindOf(event) !== EVENT.invoke) return event
   return invocationKey(system.operationInvokedBy(before, event), nodeOf(event))
 }

@@ -1,6 +1,7 @@
 /** Evaluates step properties on the transitions of an explicit search. They add nothing to the state. */
 import type { State, System } from '../../../kernel/index.js'
-import { stepEventKey, stimulusEventKey } from '../../../kernel/system/index.js'
+import { stimulusEventKey } from '../../../kernel/system/index.js'
+import { tickEvent } from '../../../kernel/system/time/index.js'
 import { NO_NUMBER, PROJECTION, type Read, type RowAnswer, SEEN } from '../../engine/engine.js'
 import type { RowModel } from '../../engine/rows.js'
 import {
@@ -93,7 +94,7 @@ interface TracedStep {
  */
 function traceEndsOfLeap(system: System, judge: StepJudge, before: State, after: State, event?: number): TracedStep {
   const [from, to] = [system.timeAt(before), system.timeAt(after)]
-  const key = event !== undefined && to > from ? stepEventKey(system, before, event) : event
+  const key = event !== undefined && to > from ? tickEvent() : event
   const first = traceStep(judge, before, to > from ? system.withTime(after, from + 1) : after, key)
   const isTime = (read: number): boolean => read !== EVENT_READ && slotOfRead(read) === system.at.time
   const isSettled = first.isViolated || to - from <= 1 || !first.reads.some(isTime)
