@@ -48,6 +48,7 @@ export interface RequestedSearch
       | 'diagnostics'
       | 'activity'
       | 'deadlines'
+      | 'freeTimerStates'
       | 'isTooWideForAnySearch'
     > {
   /** The properties that hold, non-vacuously, in all checked states. */
@@ -75,14 +76,16 @@ export interface BoundedSearch {
 interface BoundedOptions {
   /** State limit of the breadth-first search of the requested configuration. The symbolic budget is proportional to it. */
   readonly states: number
-  /** A higher limit for that search, which applies while few of its steps run a program. Default: none. */
+  /** A higher limit for that search, which applies while its states are cheap. Default: none. */
   readonly extendedStates?: number | undefined
+  /** The most calls of the user's code in that search. Default: no limit. */
+  readonly callsMax?: number | undefined
   /** State limit of all restrictions together; 0 skips them. Default: `states`. */
   readonly restrictionStates?: number
   /** Default: false. */
   readonly skipsSymbolic?: boolean
-  /** Continue while only lemmas are violated. Default: false. */
-  readonly pastLemmas?: boolean
+  /** The names of the properties at whose violation the search ends. Default: all. */
+  readonly until?: readonly string[]
   readonly modelFile: string | null
   readonly shouldStop?: () => boolean
 }
@@ -108,9 +111,10 @@ export function searchBounded(
   {
     states,
     extendedStates,
+    callsMax,
     restrictionStates = states,
     skipsSymbolic = false,
-    pastLemmas = false,
+    until = properties.map(({ name }) => name),
     modelFile,
     shouldStop = () => false,
   }: BoundedOptions,
@@ -118,7 +122,8 @@ export function searchBounded(
   const declared = suite.exhaustive.find(({ name }) => name === given.config)
   const judged = properties.filter(({ name }) => !declared?.without?.includes(name))
   if (states < STATES_MIN || judged.length === 0) return undefined
-  const options = { states, extendedStates, restrictionStates, skipsSymbolic, pastLemmas, modelFile, shouldStop }
+  const limits = { states, extendedStates, callsMax, restrictionStates }
+  const options = { ...limits, skipsSymbolic, until, modelFile, shouldStop }
   const searcher = new Searcher(protocol, given, options)
   const expectationOf = (property: AnyProperty) => expectationIn(suite, property, given.config, given.faults)
   // An expected violation must not keep the other properties from being proved.
@@ -148,6 +153,7 @@ export function requestedSearchOf(report: SearchReport, properties: readonly Any
     ...(failedAssertion && { failedAssertion }),
     ...(report.isTooWideForAnySearch && { isTooWideForAnySearch: true }),
     ...(report.deadlines && { deadlines: report.deadlines }),
+    ...(report.freeTimerStates !== undefined && { freeTimerStates: report.freeTimerStates }),
     holding: verdicts.flatMap(({ name, verdict, length, probedStates }) =>
       verdict === 'valid' && length === undefined && !probedStates ? [name] : [],
     ),
@@ -175,7 +181,7 @@ class Searcher {
   }
 
   isDecided(properties: readonly AnyProperty[]): boolean {
-    return properties.some((each) => this.hasCounterexample(each) && !(this.options.pastLemmas && each.lemma))
+    return properties.some((each) => this.hasCounterexample(each) && this.options.until.includes(each.name))
   }
 
   /** Searches again for the properties that a complete search left out or could not judge, now that the number of states is known. */
@@ -212,6 +218,7 @@ class Searcher {
       system: this.given,
       states,
       extendedStates,
+      callsMax: this.options.callsMax,
       wideWorkMax: states,
       hasBudget: true,
       findsDeadlines: true,
@@ -219,7 +226,7 @@ class Searcher {
       reductions,
       untilDecided,
     }
-    const searchesPast = properties.flatMap(({ name, lemma }) => (lemma && this.options.pastLemmas ? name : []))
+    const searchesPast = properties.map(({ name }) => name).filter((name) => !this.options.until.includes(name))
     const search = new AutomaticSearch(this.protocol, properties, { ...options, searchesPast })
     try {
       const report = search.run(this.#poll)

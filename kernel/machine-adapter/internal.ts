@@ -1,12 +1,12 @@
 /** Exports for other folders. They are not part of the public `index.ts`. */
 export { type ActionListener, actionCalls, type Repeat } from '../machine/action-listener.js'
 export type { DrawnOutcome } from '../machine/action-results.js'
-export { type ActionInstance, actionInstancesOf, wrapActions } from '../machine/actions.js'
+export { type ActionInstance, actionInstancesOf, translationOf, wrapActions } from '../machine/actions.js'
 export { CopiedActions } from '../machine/copied-actions.js'
 export type { Start } from '../machine/domains.js'
+export type { ErasedStep } from '../machine/erased-machine.js'
 export { OutsideDomain } from '../machine/fields.js'
-export { type AnswerWithReads, impurityError } from '../machine/guarded-calls.js'
-export type { ErasedAction, ErasedStep } from '../machine/machine.js'
+export { type AnswerWithReads, ImpureCall, impurityError } from '../machine/guarded-calls.js'
 export { exampleInitialStates, initialStateTest, mappedState } from '../machine/mapped-states.js'
 export { NO_OUTCOME } from '../machine/outcomes.js'
 export type { PackedField, Variable } from '../machine/packed-field.js'
@@ -25,7 +25,7 @@ export {
   scheduleOfSteps,
   unwrapActionError,
 } from './as-protocol.js'
-export { canChange, drawChange, hasOutcome, sampleOutcomes } from './drawn-actions.js'
+export { canChange, hasOutcome, sampleOutcomes } from './drawn-actions.js'
 export { findExit } from './exits.js'
 export { type ActionMessage, MACHINE_NODE, START } from './running-machine.js'
 export { hasSelfLoop, type SelfLoops, selfLoopChoice, selfLoopsOf } from './self-loops.js'

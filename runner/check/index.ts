@@ -1,5 +1,6 @@
 /** `check`: its plan, its phases and its result. */
 
+export { allowsWorlds } from './beyond/policy.js'
 export { detailsForDiagram, type ViolationsSoFar } from './early-violations.js'
 export { breaksContract, hasUnexpectedViolation } from './goal.js'
 export { checkJson } from './json.js'
@@ -13,7 +14,6 @@ export type { CheckedProperty, CheckOutput } from './result.js'
 export { type CheckObserver, type CheckRun, runCheck } from './run.js'
 export { BAIL, isSkipped, isSkippedByBail, isTargetSkipped, isUnstarted } from './skipped.js'
 export { checkAssumptions, checkEvidence, summariseCheck } from './summary.js'
-export { isCaught, savedFailureFile, type TargetOutcome, uncountedFailuresOf } from './target-outcome.js'
+export { isCaught, noWork, savedFailureFile, type TargetOutcome, uncountedFailuresOf } from './target-outcome.js'
 export { violatingProperty, type Witnesses } from './witnesses.js'
 export { runWorlds } from './worlds/alone.js'
-export { allowsWorlds } from './worlds/plan.js'

@@ -115,9 +115,10 @@ export type Job =
       readonly target: WireTarget
       readonly states: number
       readonly extendedStates?: number
+      readonly callsMax?: number
       readonly restrictionStates: number
       readonly skipsSymbolic: boolean
-      readonly pastLemmas?: boolean
+      readonly until?: readonly string[]
     }
   | { readonly type: 'scopes'; readonly target: WireTarget; readonly states: number }
   | {

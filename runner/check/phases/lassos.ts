@@ -17,13 +17,12 @@ import { noProgressVerdict } from '../../../explore/liveness/progress/index.js'
 import type { LedgerFact } from '../../../explore/verdicts/ledger/index.js'
 import { modelKind } from '../../../kernel/index.js'
 import { expected } from '../../loading/targets.js'
-import { awaitJob } from '../../workers/deadline.js'
+import { answerTo } from '../../workers/deadline.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
-import { breaksContract, isDecisive, needsVerdict } from '../goal.js'
+import { decisiveAmong, needsVerdict } from '../goal.js'
 import { GuidedProgress } from '../guided/progress.js'
 import type { GuidedOutput } from '../guided/result.js'
 import { GuidedSearches } from '../guided/searches.js'
-import { isCaught } from '../target-outcome.js'
 import { guidedMemoryOf, recordGuided } from './guided.js'
 import { phaseMemory } from './memory.js'
 import { stuckRunsOf } from './runs.js'
@@ -55,7 +54,6 @@ const witnessOf = (property: string, run: number): LedgerFact => ({
 /** Examines the runs that this round has added. */
 async function continueRuns(state: CheckState): Promise<void> {
   const { target, ledger, evidence, round } = state
-  const { pool, stop } = state.inputs
   const { seed, start, depth, quickShare = 1 } = round
   const properties = openLiveness(state)
   const done = memoryOf(state).offeredRuns
@@ -92,10 +90,10 @@ async function continueRuns(state: CheckState): Promise<void> {
     unjudgedFrom: start + (round.stepsMax === undefined ? state.runs.runs : round.runs),
   }
   state.announce('liveness in runs', { done, total: round.runs })
-  const result = await awaitJob(pool, pool.run({ type: 'lassos', target: state.wire, properties, request }), stop)
-  if (!('answer' in result)) return
+  const answer = await answerTo(state.inputs, { type: 'lassos', target: state.wire, properties, request })
+  if (answer === undefined) return
   memoryOf(state).offeredRuns = round.runs
-  for (const finding of result.answer.findings) {
+  for (const finding of answer.findings) {
     ledger.add(...factsOf(finding, untested.includes(finding.property), state))
     state.noteForcedOutcomes(finding)
   }
@@ -126,9 +124,7 @@ async function guideLiveness(state: CheckState): Promise<void> {
   const timed = output?.end === 'time' ? { ...round.guided, fuzzMs: undefined } : round.guided
   const steps = Math.ceil(timed.steps * (timed.isRequested ? 1 : (round.guidedLivenessShare ?? 1)))
   const plan = { ...timed, steps, furtherSteps: 0 }
-  const until = state
-    .verdicts()
-    .flatMap((each) => (open.includes(each.name) && isDecisive(round.goal, each) ? each.name : []))
+  const until = decisiveAmong(round.goal, target, target.notSampled).filter((name) => open.includes(name))
   const progress = memoryOf(state).guided
   const searches = new GuidedSearches(state, { ...state.wire, properties: open }, { open, until }, plan, progress)
   recordGuided(state, withEarlierWork(await searches.run(), output && { ...output, ...safety.totals }))
@@ -141,11 +137,8 @@ function unfinishedLiveness({ target, round, ledger, evidence }: CheckState): st
   return (evidence.unfinishedLiveness ?? []).filter((name) => !ledger.hasWitness(name) && isWanted(name))
 }
 
-function openLiveness(state: CheckState): string[] {
-  const properties = state.verdicts()
-  const isOver = state.isAnswered || isCaught({ target: state.target, properties }) || breaksContract(properties)
-  return isOver || state.inputs.stop.reason() !== undefined ? [] : unfinishedLiveness(state)
-}
+const openLiveness = (state: CheckState): string[] =>
+  state.isDecided || state.inputs.stop.reason() !== undefined ? [] : unfinishedLiveness(state)
 
 /**
  * Adds up the work of two guided searches. Their cells (the classes of states that they reached) are not added, since

@@ -12,12 +12,12 @@
 import { timeOfScript } from '../../../explore/scripts/index.js'
 import { isSafety } from '../../../kernel/base/property-kinds/index.js'
 import type { AnyScript } from '../../../properties/internal.js'
-import { countsPastHorizon } from '../../deadlines/index.js'
 import { declaredHorizonOf } from '../../loading/declared-horizon.js'
 import { applicableScripts } from '../../loading/targets.js'
 import { continueInPool, followInPool, type ScriptContext, type ScriptPlan } from '../../scripts/index.js'
+import { BEYOND } from '../beyond/policy.js'
 import type { SharedPhase, SharedState } from '../check-state.js'
-import { breaksContract, isDecisive } from '../goal.js'
+import { breaksContract, decisiveAmong } from '../goal.js'
 import { phaseMemory } from './memory.js'
 
 /** `steps` is the budget of the last search from each script. It is undefined before the scripts are followed. */
@@ -66,7 +66,9 @@ function openProperties({ target, ledger, isAnswered }: SharedState, script: Any
   const isLate = time !== undefined && time.lastTick > (declaredHorizonOf(target) ?? Infinity)
   return target.properties
     .filter((property) => isSafety(property) && (target.caughtBy ?? property.name) === property.name)
-    .filter((property) => (isLate ? countsPastHorizon(target, property) : !ledger.holdsEverywhere(property.name)))
+    .filter((property) =>
+      isLate ? BEYOND.deadlines.counts({ target, property }) : !ledger.holdsEverywhere(property.name),
+    )
     .map(({ name }) => name)
     .filter((name) => !ledger.hasWitness(name))
 }
@@ -80,8 +82,7 @@ async function searchOn(state: SharedState, script: AnyScript, steps: number): P
   state.announce(`search from the script '${name}'`)
   // The search goes on after a violation, unless `--bail` is given. The script's author may be looking for another one
   // than the first that is found.
-  const decisive = state.verdicts().flatMap((each) => (isDecisive(plan.goal, each) ? each.name : []))
-  const until = plan.goal.stopsAt === 'violation' ? decisive : []
+  const until = plan.goal.stopsAt === 'violation' ? decisiveAmong(plan.goal, state.target) : []
   const request = { path, seed: plan.seed, depth: plan.depth, steps: verdict?.verdict === 'valid' ? steps : 0, until }
   await continueInPool(contextOf(state), open, request, timeOfScript(script), (findings) => {
     for (const { property, path, trace, threw } of findings) {
