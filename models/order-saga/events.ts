@@ -67,7 +67,7 @@ function publish(event: Event, context: Context) {
   if (!context.config.topics) return sendToSubscribers(event, context)
   const { type, ...fields } = event
   // A publisher that is added to the model shares the last topic.
-  const topic = context.nodes.topic.at(PUBLISHERS.findIndex((service) => service === context.self))!
+  const topic = context.nodes.topic.at((PUBLISHERS as readonly string[]).indexOf(context.self))!
   return [send(topic, { type: 'publish', event: type, ...fields })]
 }
 
