@@ -1,8 +1,9 @@
-import { expect, test } from 'vitest'
+import { expect, onTestFinished, test, vi } from 'vitest'
 import { breadthFirst, decoded, successorsOf } from '../../../test/breadth-first.js'
 import { Reference } from '../../../test/reference.js'
 import { canonical, type ReferenceState } from '../../../test/reference-state.js'
 import { mixedProtocol } from '../../../test/soundness/differential/mixed-protocol.js'
+import { CatchUpLimit } from '../../guards/catch-up.js'
 import { type AnyProtocol, type Clock, describe, EVENT, kindOf, Run, type State, System } from '../../index.js'
 import { tickEvent, ticksOf } from '../events.js'
 import { resolveEvent } from '../labels.js'
@@ -60,4 +61,25 @@ test('the timetable of a schedule has each leap at its time', () => {
       [62, 5],
     ],
   })
+})
+
+test('the calls that only time a handler again do not count as work', () => {
+  const clock = vi.spyOn(performance, 'now')
+  onTestFinished(() => clock.mockRestore())
+  const callsIfEachTakes = (ms: number): number => {
+    let elapsed = 0
+    clock.mockImplementation(() => {
+      elapsed += ms
+      return elapsed
+    })
+    const system = new System(timedProtocol(1), { lastTick: TIME_MAX, catchUpLimit: new CatchUpLimit(-1, Infinity) })
+    breadthFirst(
+      system.initial,
+      (state) => successorsOf(system, state),
+      (state) => state.join(),
+      20,
+    )
+    return system.reactions.handlerCalls
+  }
+  expect(callsIfEachTakes(5)).toBe(callsIfEachTakes(0))
 })
