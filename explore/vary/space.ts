@@ -4,7 +4,7 @@ import { isLiveness, isReachability } from '../../kernel/base/property-kinds/ind
 import { type AnyField, type AnyProtocol, catchModelError, ModelError, samplesOf } from '../../kernel/index.js'
 import { buildCluster, type Cluster, type WorkloadJson } from '../../kernel/system/index.js'
 import { type AnyProperty, propertiesFor, type Suite } from '../../properties/index.js'
-import { expectationIn, isSampledConfig, nameOfConfig, requiredOutcome } from '../../properties/internal.js'
+import { expectationsIn, isSampledConfig, nameOfConfig, requiredOutcome } from '../../properties/internal.js'
 import type { WorldLimits } from '../../properties/kinds/world-limits/index.js'
 import { simplerDeclarationFor } from '../counterexamples/simplification.js'
 import { knownValues } from './fields.js'
@@ -114,12 +114,13 @@ export class ScenarioSpace {
   }
 
   #promisesIn(config: string | object): AnyProperty[] {
+    const expectedOf = expectationsIn(this.suite, config)
     return propertiesFor(this.suite, config).filter(
       (each) =>
         this.properties.includes(each) &&
         !isLiveness(each) &&
         !isReachability(each) &&
-        requiredOutcome(expectationIn(this.suite, each, config)) === 'holds',
+        requiredOutcome(expectedOf(each)) === 'holds',
     )
   }
 
