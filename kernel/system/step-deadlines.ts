@@ -124,13 +124,14 @@ function reactionJson(
   { locals, messages, cluster: { timers } }: System,
   { after, sends, completions }: Reaction,
 ): Json {
-  return toJson([
-    locals.stateOf(after),
-    locals.diskOf(after) ?? null,
-    timers.in(locals.timersOf(after)).map((timer) => timers.of(timer)),
-    sends.map((envelope) => [messages.receiverOf(envelope), messages.bodyOf(envelope)]),
-    completions.map(({ entry, type, value }) => [entry, type, value ?? null]),
-  ])
+  // The tables have the JSON of states and messages already, and equal ones then compare by identity.
+  return [
+    locals.wholeJsonOf(after),
+    toJson(locals.diskOf(after) ?? null),
+    timers.in(locals.timersOf(after)).map((timer) => toJson(timers.of(timer))),
+    sends.map((envelope) => [messages.receiverOf(envelope), messages.jsonOf(envelope)]),
+    completions.map(({ entry, type, value }) => [entry, type, toJson(value ?? null)]),
+  ]
 }
 
 /** The same part of a result at one tick, and at the next. */
