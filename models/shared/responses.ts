@@ -37,9 +37,11 @@ export function checkResponse<Setting, Operation extends Invocation, State>(
   expectedResponse: (setting: Setting, operation: Operation, state: State) => LocalResponse,
 ): ResponseCheck<Setting> {
   if (operation === undefined || check.wrong !== null) return check
-  const { id, f, value = null } = operation
+  const { id, f } = operation
   const response = completed.find((each) => each.operation === id)
-  const actual = responseText(response && { value, ...response })
+  // A read has no value of its own, and in a variant each look at a missing member costs a stack trace.
+  const value = response?.value === undefined ? (operation.value ?? null) : response.value
+  const actual = responseText(response && { type: response.type, value })
   const expected = responseText(expectedResponse(check.setting, operation, before))
   return actual === expected ? check : check.set('wrong', WrongResponse({ operation: id, f, node, expected, actual }))
 }
