@@ -1,6 +1,7 @@
 /**
  * Delays V8's optimising compiler during the first seconds of a check. A short check calls many functions a few thousand
  * times each, and compiling them costs more than it saves. A long check needs the compiler, so the delay then ends.
+ * It lasts to the end of a quick check, which spreads its work over many short phases. The hottest functions are compiled in any case.
  * No result depends on this.
  */
 import { setFlagsFromString } from 'node:v8'
@@ -17,6 +18,7 @@ export function delayOptimisation(beforeEnd: () => void): void {
   // Later versions of V8 have other flags, and a cheaper compiler for such code.
   if (!process.versions.node.startsWith('20.') || process.execArgv.join().includes('interrupt-budget')) return
   setFlagsFromString(`--interrupt-budget=${INTERRUPT_BUDGET.delayed}`)
+  if (process.argv.includes('--quick')) return
   const end = (): void => {
     beforeEnd()
     setFlagsFromString(`--interrupt-budget=${INTERRUPT_BUDGET.usual}`)
