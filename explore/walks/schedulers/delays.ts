@@ -93,8 +93,8 @@ class DelayPolicy implements Policy {
 
   /** A clock that leaps is ahead of the ticks that were counted. The span then stands for its whole horizon. */
   #followClock(state: State): void {
-    const { cluster, at } = this.system
-    if (cluster.clock !== null) this.#advanceTo((state[at.time]! * this.#span) / Math.max(1, cluster.clock.horizon))
+    const { clock } = this.system.cluster
+    if (clock !== null) this.#advanceTo((this.system.timeAt(state) * this.#span) / Math.max(1, clock.horizon))
   }
 
   #wantsFault(events: readonly number[]): boolean {
