@@ -94,11 +94,10 @@ const knownConstants = new WeakMap<AnyProperty, readonly number[]>()
 /** Those of a refinement include the constants of the refined machine. */
 function constantsOf(property: AnyProperty): readonly number[] {
   return getOrInsert(knownConstants, property, () => {
-    const machine = isStepProperty(property) && property.step.form === 'refinement' ? property.step.machine : undefined
-    return [
-      ...constantsIn(usedByProperty(property.name, declarationOf(property))),
-      ...(machine === undefined ? [] : constantsIn(usedByModel(declarationOf(machine)))),
-    ]
+    const own = constantsIn(usedByProperty(property.name, declarationOf(property)))
+    if (!isStepProperty(property) || property.step.form !== 'refinement') return own
+    const { machine: refined } = property.step
+    return [...own, ...constantsIn(usedByModel(declarationOf(refined)))]
   })
 }
 

@@ -31,6 +31,8 @@ export interface ModelTraits<Protocol, System> {
   readonly hasFaults: boolean
   /** Whether messages in flight are part of the state. Those of a machine only stand for its actions. */
   readonly hasNetwork: boolean
+  /** @internal Whether a state whose steps are cached costs less than a tenth of one step of a random run. */
+  readonly hasCheapStates: boolean
   /** Whether a suite can declare planted bugs and remedies. */
   readonly hasVariants: boolean
   /** Whether the alternatives of a step have labels. Otherwise they are identified by the state that they lead to. */

@@ -6,10 +6,9 @@ import { modelKind } from '../../kernel/index.js'
 import type { CheckState } from '../check/check-state.js'
 import { breaksContract } from '../check/goal.js'
 
-/** A state of a machine whose actions are cached costs less than a tenth of one step of its random runs. */
-const MACHINE_FACTOR = 10
+const CHEAP_STATES_FACTOR = 10
 
-const isMachine = ({ target }: CheckState): boolean => !modelKind(target.protocol).hasNetwork
+const hasCheapStates = ({ target }: CheckState): boolean => modelKind(target.protocol).hasCheapStates
 
 /**
  * The usual limit of a simulation was divided by the cost of running a program, but states that run no program are as
@@ -19,7 +18,7 @@ export function extendedStatesOf(state: CheckState): number | undefined {
   const { runtime } = state.target.protocol.definition
   const { extendsSearch, searchStates } = state.round
   if (!extendsSearch || breaksContract(state.verdicts())) return undefined
-  if (isMachine(state)) return searchStates * MACHINE_FACTOR
+  if (hasCheapStates(state)) return searchStates * CHEAP_STATES_FACTOR
   return runtime?.extendsSearch ? searchStates * runtime.stepCost : undefined
 }
 
@@ -28,5 +27,5 @@ export function extendedLivenessStatesOf(state: CheckState): number | undefined 
   const { round, evidence } = state
   const search = evidence.searched?.requested
   const isExtended = round.extendsSearch && search?.isComplete && search.states >= round.livenessStates.initial
-  return isExtended && isMachine(state) && !breaksContract(state.verdicts()) ? search.states + 1 : undefined
+  return isExtended && hasCheapStates(state) && !breaksContract(state.verdicts()) ? search.states + 1 : undefined
 }
