@@ -90,7 +90,7 @@ export function decoded(system: System, state: State): ReferenceState {
     ] as const
   })
   const names = Object.keys(at.budgets) as (keyof typeof at.budgets)[]
-  const time = at.time < 0 ? 0 : state[at.time]!
+  const time = system.timeAt(state)
   const partition = state[at.partition]!
   return {
     nodes: Object.fromEntries(nodes),

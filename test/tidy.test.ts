@@ -1,7 +1,15 @@
 /** Enforces the coding conventions on the whole tree, and tests each guard on an example that violates it. */
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { isInJunkFolder, leavesTestsOut, namesMachine, sleeps, tagsUnitTest, touchesWorld } from './tidy/never.js'
+import {
+  indexesTimeWord,
+  isInJunkFolder,
+  leavesTestsOut,
+  namesMachine,
+  sleeps,
+  tagsUnitTest,
+  touchesWorld,
+} from './tidy/never.js'
 import {
   declaredTwice,
   isTooLong,
@@ -115,6 +123,7 @@ describe('never', () => {
     ['a test that depends on the clock', sleeps],
     ['a folder or file called utils', isInJunkFolder],
     ['a machine-specific path', namesMachine],
+    ['the word of a time in place of the time', indexesTimeWord],
   ])('%s', (_, guard) => {
     expect(sources.flatMap(guard)).toEqual([])
   })
@@ -143,6 +152,8 @@ describe('never', () => {
     [leavesTestsOut, 'x.test.ts', spelled('test', ".todo('x')")],
     [tagsUnitTest, 'x.test.ts', spelled("test('x', { tags: ['lo", "ng'] }, () => {})")],
     [sleeps, 'x.test.ts', 'await new Promise((done) => setTimeout(done, 10))'],
+    [indexesTimeWord, 'explore/x.ts', 'const time = state[this.system.at.time]!'],
+    [indexesTimeWord, 'explore/x.ts', 'const { network, time } = system.at'],
     [isInJunkFolder, 'kernel/utils/x.ts', ''],
     [isInJunkFolder, 'kernel/helpers.ts', ''],
     [namesMachine, 'x.ts', `const path = '${spelled('/wor', 'k/main')}/x'`],
@@ -159,6 +170,7 @@ describe('never', () => {
     [leavesTestsOut, 'x.test.ts', "test.skipIf(isSlow)('x', () => {})"],
     [leavesTestsOut, 'x.test.ts', 'test.skip(reason)'],
     [tagsUnitTest, 'x.integration.test.ts', spelled("test('x', { tags: ['lo", "ng'] }, () => {})")],
+    [indexesTimeWord, 'explore/x.ts', 'const [skew, slots] = [state[at.time + 1 + node], [at.time]]'],
     [namesMachine, 'x.ts', "import { a } from './work/a.js'"],
   ])('accepts: %o at %s: %s', (guard, path, text) => {
     expect(guard(file(path, text))).toEqual([])

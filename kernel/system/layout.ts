@@ -19,7 +19,7 @@ export interface StateLayout {
   readonly partition: number
   /** Position of each remaining budget; -1 for a budget that is 0 or unlimited. */
   readonly budgets: Readonly<Record<BudgetName, number>>
-  /** Holds the true time, as a word of `TimeWords`; each node's skew follows. -1 without a clock. */
+  /** Holds the true time as a word of `TimeWords`, so read it with `System.timeAt`. Each node's skew follows. -1 without a clock. */
   readonly time: number
   readonly network: number
 }

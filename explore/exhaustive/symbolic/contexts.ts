@@ -89,7 +89,7 @@ export class ContextTable {
     const environment = this.#scenes.number(this.#key, length)
     this.#key[length] = state[at.observers] ?? 0
     const scene = at.observers < 0 ? environment : this.#scenes.number(this.#key, length + 1)
-    let progress = at.time < 0 ? 0 : state[at.time]!
+    let progress = this.system.timeAt(state)
     for (const slot of this.#budgetSlots) progress += initial[slot]! - state[slot]!
     for (let slot = at.clients; slot < at.history; slot++)
       progress += 2 * clientWord.workloadPosition(state[slot]!) + Number(clientWord.isPending(state[slot]!))

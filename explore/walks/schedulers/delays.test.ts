@@ -1,6 +1,6 @@
 /** What waits in the runs of `delays`, and what must not wait for ever. */
 import { describe, expect, test } from 'vitest'
-import { type AnyProtocol, EVENT, kindOf, type Run, System } from '../../../kernel/index.js'
+import { type AnyProtocol, EVENT, kindOf, type Run, System, type SystemOptions } from '../../../kernel/index.js'
 import { tickEvent } from '../../../kernel/system/time/index.js'
 import { counters, erased, pingPong, type ToyOptions, ToyState, toy, toyWords } from '../../../test/protocols.js'
 import { randomSource } from '../../../test/runs.js'
@@ -14,8 +14,8 @@ const RUNS = 200
 const DEPTH = 200
 const go = { f: 'go' } as const
 
-function runsOf(protocol: AnyProtocol, scheduler: Scheduler = delays): Run[] {
-  const system = new System(protocol)
+function runsOf(protocol: AnyProtocol, scheduler: Scheduler = delays, options: SystemOptions = {}): Run[] {
+  const system = new System(protocol, options)
   return Array.from({ length: RUNS }, (_, seed) => walk(system, randomSource(seed), DEPTH, scheduler))
 }
 
@@ -98,7 +98,7 @@ describe('nothing waits for ever', () => {
     expect(shareOf(runsOf(protocol), invokes)).toBe(1)
   })
 
-  test('a clock that leaps does not leave a client waiting until the horizon', () => {
+  test.each([1_000, 2 ** 32])('leaps of %i ticks do not leave a client waiting until the horizon', (ticks) => {
     const leaping: Scheduler = {
       name: 'leaping',
       begin(...given) {
@@ -106,12 +106,12 @@ describe('nothing waits for ever', () => {
         return {
           choose(...offered) {
             const event = policy.choose(...offered)
-            return event !== undefined && kindOf(event) === EVENT.tick ? tickEvent(1_000) : event
+            return event !== undefined && kindOf(event) === EVENT.tick ? tickEvent(ticks) : event
           },
         }
       },
     }
-    const runs = runsOf(worker(0, { clock: { horizon: 10_000 } }), leaping)
+    const runs = runsOf(worker(0, { clock: { horizon: 1 } }), leaping, { lastTick: 10 * ticks })
     expect(Math.max(...runs.map((run) => countBefore(run, EVENT.invoke, EVENT.tick)))).toBe(8)
   })
 

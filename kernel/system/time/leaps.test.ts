@@ -28,7 +28,7 @@ test('a leap is allowed where the reference allows as many ticks, and leads to t
         const choice = resolveEvent(system, state, tickOf(ticks))
         const after = choice && decoded(system, system.successor(state, choice.event))
         expect(nameOf(after)).toBe(nameOf(reference.leap(decoded(system, state), ticks)))
-        outcomes.add(after ? 'allowed' : state[system.at.time]! + ticks > HORIZON ? 'too long' : 'held')
+        outcomes.add(after ? 'allowed' : system.timeAt(state) + ticks > HORIZON ? 'too long' : 'held')
       }
       return successorsOf(system, state)
     }

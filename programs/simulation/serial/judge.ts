@@ -111,8 +111,7 @@ export class SerialJudge {
     const state = initial.slice(0, at.network)
     for (const [node, { id }] of cluster.nodes.entries()) state[node] = localOf(id)
     for (const [client, { length }] of cluster.clients.entries()) state[at.clients + client] = length
-    if (at.time >= 0) state[at.time] = view.time
-    return isQuiescent(this.system, state)
+    return isQuiescent(this.system, at.time < 0 ? state : this.system.withTime(state, view.time))
   }
 
   /** The outcome could have been a violation only if it depends on a tested request. */

@@ -259,7 +259,7 @@ export class SerialRuns {
     const { system, timers } = this
     const { state, allowance, olderTimers } = run
     if (kindOf(event) === EVENT.tick)
-      return state[system.at.time]! < allowance.time ? [() => this.take(run, event, 0)] : []
+      return system.timeAt(state) < allowance.time ? [() => this.take(run, event, 0)] : []
     const node = nodeOf(event)
     const isCounted = allowance.counted.has(node)
     if (allowance.timers === 0 || (isCounted && allowance.countedTimers === 0)) return []

@@ -78,7 +78,8 @@ export class ObsoleteAnalysis {
     const [timesSeen, observersSeen] = [new PairTable(), new PairTable()]
     const partsSeen = observers.names.map(() => new PairTable())
     const probeHandlers = (local: number, now: number): boolean => {
-      if (!isNewPair(timesSeen, local, now)) return false
+      // The table holds 32-bit keys, which a late time exceeds.
+      if (!isNewPair(timesSeen, local, system.times.wordOf(now))) return false
       for (const envelope of dropped.get(local)!)
         if (!suspects.has(envelope) && this.#probe.effectOn(local, envelope, now) !== undefined) suspects.add(envelope)
       return true
