@@ -1,7 +1,7 @@
 /** The clocks that leap: one that stops only around deadlines, two that make a few very long leaps, and one that leaps at random. */
 import { EVENT, isQuiescent, kindOf, type Run, type State, type System } from '../../kernel/index.js'
 import { type ExtendedClock, TIME_MAX, tickEvent } from '../../kernel/system/time/index.js'
-import { type RandomSource, type Scheduler, schedulerDefault } from '../walks/schedulers/index.js'
+import { LAST_LEAPING_TICK, type RandomSource, type Scheduler, schedulerDefault } from '../walks/schedulers/index.js'
 import { DEPTH_DEFAULT } from '../walks/schedules.js'
 import { walk } from '../walks/walk.js'
 
@@ -16,12 +16,6 @@ export function timeAround(deadlines: Iterable<number>, declared: number, margin
   }
   return { lastTick, leaps }
 }
-
-/**
- * Only a known deadline takes a search beyond this tick, which is three years in milliseconds. A timestamp that is packed into one
- * number with a 16-bit counter, as in a hybrid clock, is still exact here.
- */
-const LAST_GUESSED_TICK = 100_000_000_000
 
 /** The longest leap of each group of random runs: 8 ticks, 64, and so on up to 2³⁶, which is two years in milliseconds. */
 export const LEAP_SCALES: readonly number[] = Array.from({ length: 12 }, (_, i) => 8 ** (i + 1))
@@ -43,9 +37,12 @@ export function timeWithLongLeaps(lastNearTick: number, lastTick: number): Requi
 const LEAPS_PER_RUN = 4
 
 export const lastTickAt = (scale: number, declared: number): number =>
-  Math.min(LAST_GUESSED_TICK, declared + LEAPS_PER_RUN * scale)
+  Math.min(LAST_LEAPING_TICK, declared + LEAPS_PER_RUN * scale)
 
-/** A random run in which three of four ticks are leaps, of up to `scale` ticks. */
+/**
+ * A random run in which three of four ticks are leaps, of up to `scale` ticks. The scheduler still decides when time passes. That suits
+ * a short run, whereas the long run of a world would spend all its time early, and so has `withLeaps`.
+ */
 export function leapingRun(system: System, random: RandomSource, scale: number): Run {
   const ticksLeft = (state: State): number => system.cluster.clock!.horizon - system.timeAt(state)
   const begin: Scheduler['begin'] = (...given) => {

@@ -6,6 +6,12 @@ import { EVENT, kindOf, type State, type System } from '../../../kernel/index.js
 import { tickEvent } from '../../../kernel/system/time/index.js'
 import { type Policy, pick, type RandomSource, type Scheduler } from './scheduler.js'
 
+/**
+ * Only a known deadline takes a search beyond this tick, which is three years in milliseconds. A timestamp that is packed into one
+ * number with a 16-bit counter, as in a hybrid clock, is still exact here.
+ */
+export const LAST_LEAPING_TICK = 100_000_000_000
+
 /** Each scale is this many doublings above the last. A run draws how many of them to take back, which fills the gap. */
 const DOUBLINGS = 7
 /** The longest leap at each scale: 512 ticks, 65,536, and so on up to 2³⁷, which is four years in milliseconds. */
