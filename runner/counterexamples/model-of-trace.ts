@@ -6,6 +6,7 @@ import { type AnyProtocol, protocolName, type Run, type System } from '../../ker
 import type { AnyProperty, Suite } from '../../properties/index.js'
 import { isAssertionsProperty } from '../../properties/internal.js'
 import { ReplayMismatch, systemOf, type Trace, traceKind } from '../../traces/index.js'
+import { currentHost } from '../host/index.js'
 import { protocolIn } from '../loading/find-protocol.js'
 import { findViolatedSuite } from '../loading/suite-of-trace.js'
 import { suitesOf } from '../loading/targets.js'
@@ -44,10 +45,19 @@ export const kindMismatchError = ({ name, kind }: AnyProperty, trace: Trace, fil
     `expected '${name}' to be an ${trace.property.kind}, as in ${file}, got an ${kind}: the model changed; search again`,
   )
 
+/** A trace names its model from its own folder, so it loses the model when it is moved, or downloaded from a page. */
+function expectModelOfTrace(model: string, file: string): void {
+  if (currentHost().files.kindOf(model) !== undefined) return
+  const hint = `${file} names it from its own folder; if either has moved, give the model with --model-file`
+  throw new UsageError(`expected a model file, got ${model}: there is no such file (${hint})`)
+}
+
 /** Returns the trace's protocol, with its suite and file. */
 export async function protocolOfTrace(trace: Trace, file: string, modelFile: string | undefined) {
   const path = modelFile ?? (trace.modelFile === null ? undefined : resolve(dirname(file), trace.modelFile))
-  const { file: absolute } = currentEnvironment().inMemory ?? { file: path === undefined ? null : resolve(path) }
+  const { inMemory } = currentEnvironment()
+  const { file: absolute } = inMemory ?? { file: path === undefined ? null : resolve(path) }
+  if (modelFile === undefined && inMemory === undefined && absolute !== null) expectModelOfTrace(absolute, file)
   const suites = await suitesOf(absolute, trace.protocol)
   const findSuite = (variant: string | null) => {
     const own = [...suites].filter(

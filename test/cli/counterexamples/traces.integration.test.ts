@@ -75,7 +75,10 @@ test('a missing protocol, variant, property or model file is rejected by name', 
   await allRefused([
     [edited((t) => (t.protocol = 'two-phase-comit')), /\(named in .*edited\.json\).*did you mean two-phase-commit\?/],
     [edited((t) => (t.property.name = 'gone')), /no property 'gone' of two-phase-commit \(named in /],
-    [edited((t) => (t.modelFile = 'gone.ts')), /expected a model file, got .*gone\.ts: there is no such file/],
+    [
+      edited((t) => (t.modelFile = 'gone.ts')),
+      /expected a model file, got .*gone\.ts: there is no such file .*--model-file/,
+    ],
   ])
 })
 
