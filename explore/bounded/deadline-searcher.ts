@@ -1,5 +1,5 @@
 /** One search, or one batch of random runs, with a clock that goes beyond the declared horizon. */
-import { isReachability } from '../../kernel/base/property-kinds/index.js'
+import { isReachability, isStepProperty } from '../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, type Run, System, type SystemOptions } from '../../kernel/index.js'
 import { findDeadlines } from '../../kernel/internal.js'
 import { buildCluster, ReductionError } from '../../kernel/system/index.js'
@@ -14,6 +14,7 @@ import type { SearchReport } from '../exhaustive/explicit/search-report.js'
 import { searchOf } from '../exhaustive/sound-search.js'
 import { diagnose } from '../judging/coverage/diagnose.js'
 import { Judge } from '../judging/judge.js'
+import { type RefinementActivity, RefinementJudge, refinementActivityOf } from '../judging/steps/index.js'
 import type { LeapEffort } from '../judging/tick-by-tick.js'
 import { Situations } from '../random/first/situations.js'
 import type { RandomSource } from '../walks/schedulers/index.js'
@@ -36,7 +37,7 @@ export interface DeadlineSearch {
   readonly isComplete: boolean
   /** The properties that hold, non-vacuously, in all states. Empty unless the search is complete. */
   readonly proved: readonly string[]
-  /** The properties that hold, non-vacuously, in the states that it searched. Random runs add none. */
+  /** The properties that hold, non-vacuously, in the states that it searched. Random runs add only refinements. */
   readonly passed: readonly string[]
   /** Those at the times that it did not reach, or skipped. */
   readonly deadlines: readonly number[]
@@ -45,6 +46,8 @@ export interface DeadlineSearch {
   readonly handlersNever?: readonly string[]
   /** Of its diagnostics. They refute warnings, such as that a field never changed. */
   readonly facts: readonly string[]
+  /** An action of a refined machine, such as an expiry, may occur only at these times. */
+  readonly refinements?: readonly RefinementActivity[]
   /** A handler that catches up tick by tick, and so ended a search early. */
   readonly slowHandler?: string
   /** A deadline that no search reached. */
@@ -209,7 +212,7 @@ export class DeadlineSearcher {
     clock!.reader.limit!.lift()
     const { facts } = diagnose(system, properties)
     const witnesses = [...found].map(([property, run]) => this.#shrunk(run, property))
-    return { ...UNSEARCHED, horizon: clock!.horizon, facts, witnesses }
+    return { ...UNSEARCHED, horizon: clock!.horizon, facts, witnesses, ...refinementsIn(judge, properties, found) }
   }
 
   #search(
@@ -248,6 +251,7 @@ export class DeadlineSearcher {
         unfiredTimers: report.activity?.unfiredTimers ?? [],
         ...(report.end === 'complete' && { handlersNever: report.never.handlersNever }),
         facts: report.diagnostics?.facts ?? [],
+        refinements: report.activity?.refinements ?? [],
         witnesses: verdicts.flatMap(({ name, length, reason }, i) =>
           length === undefined ? [] : this.#witnessOf(search.counterexample(name, options), properties[i]!, reason),
         ),
@@ -272,6 +276,21 @@ export class DeadlineSearcher {
     const threw = judge.thrownAt(run, run.length, property)
     return { trace: shrunkTrace(run, property, judge, { origin, modelFile, shouldStop }), threw }
   }
+}
+
+/** Only runs look inside a leap, so they may be the only work that sees the mapping of a refinement change. */
+function refinementsIn(
+  judge: Judge,
+  properties: readonly AnyProperty[],
+  found: ReadonlyMap<AnyProperty, Run>,
+): Pick<DeadlineSearch, 'passed' | 'refinements'> {
+  const stepJudges = properties.filter(isStepProperty).map((property) => judge.stepsOf(property).judge)
+  const decided = [...found.keys()].map(({ name }) => name)
+  const passed = stepJudges
+    .filter((each) => each instanceof RefinementJudge && each.happened.size > 0)
+    .map(({ property }) => property.name)
+    .filter((name) => !decided.includes(name) && !judge.system.cluster.guards.reservations.has(name))
+  return { passed, ...refinementActivityOf(stepJudges, decided) }
 }
 
 /** A costly handler must not lose the violations that the search has found before it. */

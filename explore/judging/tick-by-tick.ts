@@ -3,8 +3,8 @@
  *
  * A short leap is judged at every tick. A long one may have billions, so it is judged at its first and its last tick, and around its
  * *landmarks*. Those are the times with which the property is likely to compare the time: zero or a number in the state, plus or minus a
- * constant of the property's code or of the configuration. Each judged tick is a real one, so a leap is never blamed wrongly. A tick may be
- * missed, which is why no proof rests on a leap.
+ * constant of the configuration or of the property's code, or the total of those in one of its comparisons. Each judged tick is a real one,
+ * so a leap is never blamed wrongly. A tick may be missed, which is why no proof rests on a leap.
  */
 import { getOrInsert } from '../../kernel/base/index.js'
 import { isStepProperty } from '../../kernel/base/property-kinds/index.js'

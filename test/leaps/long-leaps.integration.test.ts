@@ -1,9 +1,10 @@
 /** Step rules and refinements in leaps that are too long to judge at every tick, in the engine and in the searches of a check. */
 import { expect, test } from 'vitest'
-import { exhaust } from '../../api/index.js'
+import { check, exhaust } from '../../api/index.js'
 import { searchOf } from '../../explore/exhaustive/index.js'
 import { Judge } from '../../explore/index.js'
-import { type AnyProperty, everyStep, suite } from '../../properties/index.js'
+import { anyValue, variables } from '../../kernel/machine/index.js'
+import { type AnyProperty, always, everyStep, refines, suite } from '../../properties/index.js'
 import type { Trace } from '../../traces/index.js'
 import { acquire, type LeaseView, leaseServer, refinesTickingLease, runOf } from './models.js'
 
@@ -30,6 +31,55 @@ test('a correct lease of thirty days refines a ticking specification, unless it 
 test('a rule that is violated at one tick in billions is found there, and one that ticks is not blamed', async () => {
   expect(await searched(neverWarns)).toEqual(['invalid', TTL - WARNING])
   expect(await searched(singleTicks)).toEqual(['valid', undefined])
+})
+
+const warnsAt = ({ nodes }: LeaseView): number => nodes.server[0]!.until - WARNING
+
+test.each([
+  ['a shift', always<LeaseView>('shift', ({ time }) => time !== 1 << 25), 1 << 25],
+  [
+    'a sum',
+    always<LeaseView>('sum', ({ time, nodes }) => time !== nodes.server[0]!.until - WARNING - DAY_MS),
+    TTL - WARNING - DAY_MS,
+  ],
+  [
+    'both sides of a comparison, and a helper',
+    always<LeaseView>('sides', (view) => view.time - DAY_MS !== warnsAt(view)),
+    TTL - WARNING + DAY_MS,
+  ],
+])('a forbidden tick is found if its constants are in %s', (_, property, tick) => {
+  const run = runOf([acquire(1), { type: 'tick', by: TTL }], leaseServer({ ttl: TTL }), TTL)
+  const before = runOf([acquire(1), { type: 'tick', by: tick - 1 }], leaseServer({ ttl: TTL }), TTL)
+  expect(new Judge(run.system).failsAt(run, property as AnyProperty)).toBe(2)
+  expect(new Judge(before.system).failsAt(before, property as AnyProperty)).toBeUndefined()
+})
+
+/** Its mapping changes once, at this time, which is no deadline of a handler. */
+function ageingLease(oldFrom: number) {
+  const { machine } = variables(() => ({ age: anyValue<number>() }))
+  const ageing = machine({
+    name: 'ageing',
+    configs: { only: {} },
+    init: () => ({ age: 0 }),
+    actions: () => ({ Age: ({ age }) => age === 0 && { age: 1 }, Reset: ({ age }) => age === 1 && { age: 0 } }),
+  })
+  const property = refines(ageing, ({ time }: LeaseView) => ({ age: Number(time >= oldFrom) }))
+  return suite(leaseServer({ ttl: TTL }), [property])
+}
+
+const QUICK = { workers: 1, runs: 20, database: false } as const
+
+test('a mapping that never changes stays unknown, whatever the leaps', async () => {
+  const [checked] = (await check(ageingLease(Infinity), QUICK)).targets
+  expect(checked!.properties).toMatchObject([{ verdict: 'unknown', cause: 'vacuous' }])
+})
+
+test('one that changes only within a leap passes a check, which exhaust recommends, and its action gets no warning', async () => {
+  const subject = ageingLease(WARNING)
+  const [checked] = (await check(subject, QUICK)).targets
+  expect(checked).toMatchObject({ verdict: 'valid', unexercised: [{ kind: 'action', names: ['Reset'] }] })
+  const [searched] = (await exhaust(subject, { workers: 1, database: false })).properties
+  expect(searched).toMatchObject({ verdict: 'unknown', reason: expect.stringContaining('which `check` accepts') })
 })
 
 test('a leap of billions of ticks costs a few calls of the rule', () => {

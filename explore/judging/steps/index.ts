@@ -2,7 +2,7 @@
 export { explainStep, machineStepValues } from './explain.js'
 export { withAbstractRun } from './explain-refinement.js'
 export { ExplainedSteps } from './explained-steps.js'
-export { refinementActivityOf } from './refinement-activity.js'
+export { mergeRefinementActivities, type RefinementActivity, refinementActivityOf } from './refinement-activity.js'
 export { RefinementJudge } from './refinement-judge.js'
 export { AFTER, BEFORE, DecisionTree, EVENT_READ, impurityOf, sideOf, slotOfRead } from './step-function.js'
 export { GeneralStepJudge, NodeStepJudge, type StepAnswer, type StepJudge } from './step-judge.js'

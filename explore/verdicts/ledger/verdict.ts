@@ -62,14 +62,20 @@ export function deriveVerdict(property: Kind, facts: StrongestFacts, given?: Pas
   const isLeftToRuns = isLiveness(property) && searched?.gap?.cause === 'limit' && searched.end !== 'complete'
   if (doubt === undefined && isLeftToRuns && sampled !== undefined && sampled.gap === undefined)
     return { ...view, verdict: 'valid', upTo: `${count(sampled.runs, 'random run')}, each continued fairly` }
-  const own = gapOf(property, facts, basis)
-  // A property that nothing tested within the clock's horizon still passes if a search past the horizon has tested it.
-  // If the pass rests on a search, that later search must be complete too.
-  const isTestedLater =
-    own?.cause === 'vacuous' && facts.later !== undefined && (basis === 'sampled' || facts.later.isProved)
-  const gap = doubt ?? (isTestedLater ? undefined : own)
+  const gap = doubt ?? afterLaterSearch(gapOf(property, facts, basis), facts, basis)
   if (gap !== undefined) return unknown(gap)
   return { ...view, verdict: 'valid', ...(searched?.upTo !== undefined && { upTo: searched.upTo }) }
+}
+
+/**
+ * A property that nothing tested within the clock's horizon still passes if a search past the horizon has tested it.
+ * If the pass rests on a search, that later search must be complete too.
+ */
+function afterLaterSearch(gap: Gap | undefined, { later }: StrongestFacts, basis: Work): Gap | undefined {
+  if (gap?.cause !== 'vacuous' || later === undefined) return gap
+  if (basis === 'sampled' || later.isProved) return undefined
+  const remedy = "past the clock's horizon, a partial search tested it and found no violation, which `check` accepts"
+  return { ...gap, reason: `${gap.reason}; ${remedy}` }
 }
 
 function workOf(property: Kind, { searched }: StrongestFacts, basis: PassBasis | undefined): Work {

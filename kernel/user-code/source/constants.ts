@@ -4,7 +4,8 @@
  */
 import type { SourceLocation } from '../../base/errors.js'
 import { accessPathOf, isSum, termsOf } from './access-paths.js'
-import { isReference, referencesTo } from './bindings.js'
+import { referencesTo } from './bindings.js'
+import { ConstantValues, type SettingLookup, settingPathOf } from './constant-values.js'
 import { calleeNameOf, isFunction, keyName, type SyntaxNode, stringOf } from './tree.js'
 import type { UsedCode } from './used-code.js'
 
@@ -32,40 +33,23 @@ export interface SourceConstants {
   readonly largest: number
 }
 
-/** Returns the number that the configuration has under these keys, if it has one. */
-export type SettingLookup = (path: readonly string[]) => number | undefined
-
-const OPERATORS: Readonly<Record<string, (a: number, b: number) => number>> = {
-  '+': (a, b) => a + b,
-  '-': (a, b) => a - b,
-  '*': (a, b) => a * b,
-  '/': (a, b) => a / b,
-  '**': (a, b) => a ** b,
-  '<<': (a, b) => a << b,
-  '>>': (a, b) => a >> b,
-}
 /** The methods of arrays and of Immutable's collections whose arguments count items. */
 const CUTS = /^(slice|splice|toSpliced|take|takeLast|skip|skipLast|setSize)$/
 /** The calls of helpers through which a number is followed. */
 const CALLS_MAX = 3
 
 export function findConstants(code: UsedCode, settingAt: SettingLookup): SourceConstants {
-  const reader = new ConstantReader(code, settingAt)
-  const constants = code.nodes.filter((node) => Number.isFinite(reader.valueOf(node)))
+  const values = new ConstantValues(code.chain, settingAt)
+  const reader = new ConstantReader(code, values)
+  const constants = code.nodes.filter((node) => Number.isFinite(values.of(node)))
   const sizes = constants.flatMap((node) => {
-    const value = Math.abs(reader.valueOf(node))
-    if (!Number.isInteger(value) || Number.isFinite(reader.valueOf(node.parent))) return []
+    const value = Math.abs(values.of(node))
+    if (!Number.isInteger(value) || Number.isFinite(values.of(node.parent))) return []
     const [field] = settingPathOf(node)
     const written = { code: code.chain.textOf(node), location: code.chain.locate(node), ...(field && { field }) }
     return reader.limitedBy(node).map((limits) => ({ value, limits, ...written }))
   })
-  return { sizes, largest: constants.reduce((most, node) => Math.max(most, reader.valueOf(node)), 0) }
-}
-
-/** The keys that follow `config` in what the expression reads. */
-function settingPathOf(node: SyntaxNode): string[] {
-  const path = accessPathOf(node)
-  return path.includes('config') ? path.slice(path.indexOf('config') + 1) : []
+  return { sizes, largest: constants.reduce((most, node) => Math.max(most, values.of(node)), 0) }
 }
 
 const lastKeyOf = (node: SyntaxNode): string | undefined => accessPathOf(node).at(-1)
@@ -74,44 +58,16 @@ const isSize = (node: SyntaxNode): boolean =>
   /^(size|length)$/.test(lastKeyOf(node) ?? '') || (node.callee?.object !== undefined && calleeNameOf(node) === 'count')
 
 class ConstantReader {
-  readonly #values = new Map<SyntaxNode, number>()
   /** The keys of the numbers to which the code adds one, and of those from which it subtracts one. */
   readonly #rising: ReadonlySet<string | undefined>
   readonly #falling: ReadonlySet<string | undefined>
 
   constructor(
     private readonly code: UsedCode,
-    private readonly settingAt: SettingLookup,
+    private readonly values: ConstantValues,
   ) {
     this.#rising = new Set(code.nodes.flatMap((node) => keysSteppedBy(node, '+')))
     this.#falling = new Set(code.nodes.flatMap((node) => keysSteppedBy(node, '-')))
-  }
-
-  /** `NaN` unless the expression is a constant number. */
-  valueOf(node: SyntaxNode): number {
-    if (!this.#values.has(node)) {
-      // A definition that leads back to this node finds the first entry.
-      this.#values.set(node, Number.NaN)
-      this.#values.set(node, this.#evaluate(node))
-    }
-    return this.#values.get(node)!
-  }
-
-  #evaluate(node: SyntaxNode): number {
-    const { type, operator = '', value } = node
-    if (type === 'Literal') return typeof value === 'number' ? value : Number.NaN
-    if (type === 'UnaryExpression' && operator === '-') return -this.valueOf(node.argument as SyntaxNode)
-    if (type === 'BinaryExpression') {
-      const [left, right] = [this.valueOf(node.left!), this.valueOf(node.right!)]
-      // A shift would turn `NaN` into 0.
-      return Number.isNaN(left + right) ? Number.NaN : (OPERATORS[operator]?.(left, right) ?? Number.NaN)
-    }
-    // As in `config.batch ?? 100`.
-    if (operator === '??') return this.valueOf(node.left!) || this.valueOf(node.right!)
-    if (type !== 'MemberExpression' && !isReference(node)) return Number.NaN
-    const [definition, ...others] = this.code.chain.definitionsOf(node)
-    const defined = definition && others.length === 0 ? this.valueOf(definition) : Number.NaN
-    return Number.isNaN(defined) ? (this.settingAt(settingPathOf(node)) ?? Number.NaN) : defined
   }
 
   /** What the value of this expression limits, in each place to which it flows. */
@@ -151,7 +107,7 @@ class ConstantReader {
   #bounded(limit: SyntaxNode, operands: readonly SyntaxNode[]): Limited[] {
     const terms = operands.flatMap((each) => termsOf(each))
     if (terms.some((term) => lastKeyOf(term) === 'now')) return []
-    const others = terms.filter((term) => term !== limit && Number.isNaN(this.valueOf(term)))
+    const others = terms.filter((term) => term !== limit && Number.isNaN(this.values.of(term)))
     if (others.length === 0) return []
     if (others.some(isSize)) return ['collection']
     return [others.some((term) => this.#rising.has(lastKeyOf(term))) ? 'counter' : 'unknown']

@@ -2,8 +2,8 @@
  * Finds what the target declared and never exercised, such as a fault that never occurred, and withdraws the passes
  * that this makes vacuous.
  *
- * It reads what occurred in the runs, in the searches (`searched`, `livenessActivity` and `furtherBudgets` of the
- * evidence) and in the counterexamples. It adds an `unexercised` fact for each pass that it withdraws, and notes the
+ * It reads what occurred in the runs, in the searches (`searched`, `livenessActivity` and `furtherBudgets` of the evidence, and the
+ * refined actions of `laterSearches`) and in the counterexamples. It adds an `unexercised` fact for each pass that it withdraws, and notes the
  * whole list for the report. It also removes from `evidence.checked` the properties that turn out to be unsupported,
  * and the lemmas that are reported as remarks instead.
  *
@@ -11,6 +11,7 @@
  */
 
 import { mergeActivities } from '../../../explore/judging/coverage/index.js'
+import { mergeRefinementActivities } from '../../../explore/judging/steps/index.js'
 import { factsOfUnexercised } from '../../../explore/verdicts/ledger/index.js'
 import {
   excludedProperties,
@@ -25,7 +26,7 @@ import { eventDefinitionOf, isMessageEvent } from '../../../kernel/base/events/i
 import { isScript } from '../../../kernel/base/property-kinds/index.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import type { SharedPhase, SharedState } from '../check-state.js'
-import type { TargetAssessment } from '../target-outcome.js'
+import type { TargetOutcome } from '../target-outcome.js'
 import { untranslatedProperties } from '../unsupported.js'
 
 export const listUnexercised: SharedPhase = {
@@ -53,7 +54,7 @@ export function withdrawsPass(state: SharedState): boolean {
  * unsupported, and the lemmas that have become remarks.
  */
 function unexercisedSoFar(state: SharedState) {
-  const assessment = state.assessment()
+  const assessment = state.outcome()
   const { target, ledger, diagnostics } = assessment
   const { omitted = [] } = state.inputs
   const properties = assessment.properties.filter((each) => !isScript(each))
@@ -82,7 +83,7 @@ function unexercisedSoFar(state: SharedState) {
 }
 
 /** Returns `undefined` unless the work went far enough for an absence to mean anything. */
-function observationsOf(assessment: TargetAssessment): ObservedActivity | undefined {
+function observationsOf(assessment: TargetOutcome): ObservedActivity | undefined {
   const { properties, counterexamples, ledger, checked, searched, runs, coverage, furtherBudgets = [] } = assessment
   // Only searches of the configuration itself count: a restriction has other operations and budgets.
   const seen = mergeActivities([assessment.activity, assessment.livenessActivity, searched?.requested.activity])
@@ -95,6 +96,8 @@ function observationsOf(assessment: TargetAssessment): ObservedActivity | undefi
   const events = violations.flatMap(({ steps }) => steps.map(({ event }) => event))
   const spent = events.flatMap((event) => eventDefinitionOf(event)?.spends ?? [])
   const budgets = [...new Set([...seen.budgets, ...furtherBudgets, ...spent])]
-  const activity = { ...seen, budgets, hasMessages: seen.hasMessages || events.some(isMessageEvent) }
+  const mapped = [seen, ...(assessment.laterSearches ?? [])].flatMap((each) => each.refinements ?? [])
+  const refinements = mergeRefinementActivities(mapped)
+  const activity = { ...seen, budgets, refinements, hasMessages: seen.hasMessages || events.some(isMessageEvent) }
   return { activity, isComplete, runs, truncatedRuns: coverage?.ends.depth ?? 0 }
 }
