@@ -23,8 +23,9 @@ export class PredicatesInLeaps {
   constructor(private readonly judge: StateJudge) {}
 
   /** `found` is the first of the run's own states that decides the property. Returns the end of an earlier leap that does, or else `found`. */
-  firstIndex({ states, choices }: Run, property: AnyProperty, found: number | undefined): number | undefined {
+  firstIndex(run: Run, property: AnyProperty, found: number | undefined): number | undefined {
     if (this.judge.system.cluster.clock === null) return found
+    const { states, choices } = run
     for (let i = 0; i < (found ?? choices.length); i++) {
       const { event } = choices[i]!
       if (isLeap(event) && this.#decidingTime(states[i]!, event, property) !== undefined) return i + 1
