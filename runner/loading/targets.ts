@@ -18,7 +18,6 @@ import {
   exhaustiveSystem,
   expectationIn,
   expectedReason,
-  HOLDS,
   isWaived,
   nameOfConfig,
   propertiesAndScriptsFor,
@@ -107,7 +106,7 @@ export function expectationAt({ suite, config, exhaustive, replacedBudgets }: Ta
     exhaustive === undefined
       ? expectationIn(suite, property, config, replacedBudgets)
       : exhaustiveExpectation(suite, property, exhaustive, replacedBudgets)
-  return declared.type === 'undeclared' && suite.copiedFrom !== undefined ? HOLDS : declared
+  return declared.type === 'undeclared' && suite.copiedFrom !== undefined ? { type: 'holds' } : declared
 }
 
 /** The suites of a file by export name, or the shipped ones if `file` is null. Machines appear as protocols. */
