@@ -89,9 +89,10 @@ describe('a lease that is freed', () => {
     expect(await outcomesOf(lease('timer', { ticks: 600 }))).toEqual(['vacuous', 'valid'])
   })
 
-  test('is not judged if every deadline is too far away to be searched', async () => {
+  test('is judged around a deadline of a year in milliseconds', async () => {
     const subject = lease('timer', { ticks: YEAR_MS })
-    expect(await outcomesOf(subject)).toEqual(['vacuous'])
+    expect(await outcomesOf(subject)).toEqual(['vacuous', 'valid'])
+    expect(await outcomesOf(lease('timer', { ticks: YEAR_MS, frees: false }))).toEqual(['invalid'])
     expect((await exhaust(subject, { workers: 1 })).properties[0]!.reason).toContain('raise the horizon')
   })
 
