@@ -15,12 +15,12 @@ import { UsageError } from '../runner/platform/index.js'
 export interface MutateOptions extends CallOptions, OptionsOf<typeof MUTATE_OPTIONS> {}
 
 /**
- * Checks small changes to a protocol against its suite, and reports those that no property notices.
+ * Checks small changes to a protocol or a machine against its suite, and reports those that no property notices.
  *
  *     const { verdict, groups } = await mutate('model.ts', { strict: true })
  *
  * @param target A protocol name, a file or a suite. A suite object is checked in the calling thread, which is slower.
- * @throws UsageError for an unknown name, an invalid option, a plain machine or a simulation
+ * @throws UsageError for an unknown name, an invalid option or a simulation
  */
 export async function mutate(target: SuiteOrName, options: MutateOptions = {}): Promise<MutateOutput> {
   const call = parseCall('mutate', options, MUTATE_OPTIONS)

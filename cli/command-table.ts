@@ -75,13 +75,13 @@ const MODEL_COMMANDS = [
   }),
   defineCommand({
     usage: 'mutate <target>',
-    summary: 'find changes to a protocol that its properties do not notice',
+    summary: 'find changes to a model that its properties do not notice',
     see: 'searching/mutation.md',
     options: MUTATE_OPTIONS,
     rare: ['modelFile'],
     examples: { 'model.ts': 'the mutants that survive your suite, grouped by what ends differently' },
     notes: [
-      'A target is a protocol, a file that exports one suite, or file.ts/name.',
+      'A target is a protocol or a machine, a file that exports one suite, or file.ts/name.',
       'Exit code: 0 whatever survives, 1 the suite fails before mutation, 2 it is undecided or has no mutants. With --strict also 1 for a survivor or an unused acceptance, and 2 for an undecided or timed-out mutant.',
     ],
     run: async ([target], flags) => (await import('./commands/mutate.js')).mutateCommand(target, flags),

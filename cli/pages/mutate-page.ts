@@ -15,16 +15,16 @@ import {
   type MutantKind,
   mutantKindOf,
   mutantRemarks,
-  UNCALLED_ADVICE,
   uncalledHandlerEntries,
   unusedAcceptanceLines,
 } from '../text/mutate-text.js'
+import { MUTATE_WORDS } from '../text/mutate-words.js'
 import { UNVIOLATED_ADVICE, UNVIOLATED_TITLE, unviolatedLines } from '../text/unviolated-text.js'
 import { asset, isolatedHtml, page, reportPage } from './html.js'
 import { linkTo, row, verdictLine } from './index-properties.js'
 
-const INTRO =
-  'Each mutant removes one thing that a handler does, reports a success as a failure, or loses one durable field in a crash. A survivor passes the suite: either a property or a configuration is missing, or the change is harmless.'
+const SURVIVOR_INTRO =
+  'A survivor passes the suite: either a property or a configuration is missing, or the change is harmless.'
 
 /** A count of survivors alone would read as a pass when it is 0. */
 const VERDICT_PREFIXES = { valid: '', invalid: 'Failed. ', unknown: 'Unknown. ' } as const
@@ -61,12 +61,12 @@ function textSection(title: string, lines: readonly string[], intro?: string): s
   return `<section><h2>${title}</h2>${intro === undefined ? '' : paragraph(intro)}<div class="group"><ul class="rows">\n${rows.join('\n')}\n</ul></div></section>`
 }
 
-function groupSection(group: SurvivorGroup, index: number, { mutants }: MutateOutput): string {
+function groupSection(group: SurvivorGroup, index: number, output: MutateOutput): string {
   const { example } = group
-  const own = mutants.filter(({ id }) => group.mutants.includes(id))
+  const own = output.mutants.filter(({ id }) => group.mutants.includes(id))
   const steps = example?.trace.steps.length ?? 0
   return [
-    `<section><h2>${isolatedHtml(groupTitle(group))}</h2>`,
+    `<section><h2>${isolatedHtml(groupTitle(group, output))}</h2>`,
     ...(example === undefined
       ? []
       : [
@@ -82,6 +82,7 @@ function groupSection(group: SurvivorGroup, index: number, { mutants }: MutateOu
 
 export function mutatePage(output: MutateOutput): string {
   const { target, verdict, reason, groups, mutants } = output
+  const words = MUTATE_WORDS[output.kind]
   const survived = `${output.counts.survived} of ${count(mutants.length, 'mutant')} survived`
   const headline = `${VERDICT_PREFIXES[verdict]}${target}: ${mutants.length === 0 ? 'no mutant was judged' : survived}`
   const embedded = new Map<string, string>()
@@ -102,14 +103,14 @@ export function mutatePage(output: MutateOutput): string {
     body: [
       `<header><h1>${isolatedHtml(headline)}</h1>`,
       '<button type="button" class="theme scripted" hidden>Theme</button>',
-      `${paragraph(reason ?? `${countPhrases(output).join(', ')}. ${INTRO}`)}</header>`,
+      `${paragraph(reason ?? `${countPhrases(output).join(', ')}. ${words.pageIntro} ${SURVIVOR_INTRO}`)}</header>`,
       '<main>',
       '<p class="filter scripted" hidden><label for="-filter">Filter</label> <input type="search" id="-filter" placeholder="a role, a field, a message …"> <output for="-filter"></output></p>',
       ...groups.map((group, i) => groupSection(group, i, output)),
       listed('Not finished, and so not caught', ['timed-out', 'undecided']),
       textSection(UNVIOLATED_TITLE, unviolatedLines(output), UNVIOLATED_ADVICE),
       textSection('Acceptances that match no survivor', unusedAcceptanceLines(output)),
-      textSection('Handlers that are never called', uncalledHandlerEntries(output), UNCALLED_ADVICE),
+      textSection(words.uncalledTitle, uncalledHandlerEntries(output), words.uncalledAdvice),
       listed('Caught, but no property states what broke', ['witness-lost', 'crash']),
       listed(LEMMA_TITLE, ['lemma'], `${LEMMA_ADVICE}.`),
       listed('Accepted', ['accepted']),

@@ -11,6 +11,7 @@ import {
 import { partsToProse, sentencesOf } from '../../traces/explanation/index.js'
 import { type CodeLine, codeLineText } from '../../traces/index.js'
 import { count, escapeInvisible, stepListLines, truncateToWidth, widthOf } from '../../traces/render/index.js'
+import { MUTATE_WORDS } from './mutate-words.js'
 import type { Style } from './style.js'
 import { UNVIOLATED_ADVICE, UNVIOLATED_TITLE, unviolatedLines } from './unviolated-text.js'
 import { wrapped } from './wrap.js'
@@ -40,7 +41,6 @@ const GROUP_TITLES: Readonly<Record<string, string>> = {
   termination: 'The protocol stops, which it never did before, and no property notices',
   'fewer outcomes': 'Some runs can no longer end as they did',
   'same outcomes': 'Runs end as before: harmless, or visible only during a run or in another configuration',
-  'not compared': 'Outcomes not compared: too many states, or no run finishes',
 }
 
 export const ACCEPTANCE_ADVICE =
@@ -58,39 +58,45 @@ const UNUSED_CAUSES = {
   'other-protocol': 'it was accepted for another protocol',
 }
 
-export const groupTitle = ({ name }: SurvivorGroup): string =>
-  GROUP_TITLES[name] ?? `${name} ends differently, and no property notices`
+export const groupTitle = ({ name }: SurvivorGroup, { kind }: MutateOutput): string =>
+  name === 'not compared'
+    ? MUTATE_WORDS[kind].notCompared
+    : (GROUP_TITLES[name] ?? `${name} ends differently, and no property notices`)
 
-export const countPhrases = ({ mutants, unusedAcceptances, uncalledHandlers }: MutateOutput): string[] => [
+export const countPhrases = ({ kind: model, mutants, unusedAcceptances, uncalledHandlers }: MutateOutput): string[] => [
   count(mutants.length, 'mutant'),
   ...Object.entries(KIND_LABELS).flatMap(([kind, label]) => {
     const n = mutants.filter((mutant) => mutantKindOf(mutant) === kind).length
     return n === 0 && kind !== 'survived' ? [] : [`${n} ${label}`]
   }),
   ...(unusedAcceptances.length === 0 ? [] : [count(unusedAcceptances.length, 'unused acceptance')]),
-  ...(uncalledHandlers.length === 0 ? [] : [`${count(uncalledHandlers.length, 'handler')} never called`]),
+  ...(uncalledHandlers.length === 0
+    ? []
+    : [`${count(uncalledHandlers.length, MUTATE_WORDS[model].unit)} ${MUTATE_WORDS[model].uncalled}`]),
 ]
 
 /** What a reader needs to know about one mutant besides its id and group. */
 export function mutantRemarks({
   status,
+  change,
   config,
   property,
   reason,
   exceedsAcceptance,
   neighbour,
 }: MutantOutput): string[] {
-  const change = neighbour && Object.entries({ ...neighbour.fields, ...neighbour.faults })
+  const setting = neighbour && Object.entries({ ...neighbour.fields, ...neighbour.faults })
   return [
+    ...(change === undefined ? [] : [change]),
     ...(property === undefined ? [] : [`'${property}'${reason === undefined ? '' : ` ${reason}`} in ${config}`]),
     ...(reason === undefined || property !== undefined
       ? []
       : [`${reason.split('\n')[0]}${config === undefined ? '' : `, in ${config}`}`]),
     ...(status === 'undecided' && reason === undefined ? ['undecided'] : []),
     ...(exceedsAcceptance ? [`its acceptance does not cover ${exceedsAcceptance.join(', ')}`] : []),
-    ...(change
+    ...(setting
       ? [
-          `'${neighbour.property}' catches it in ${neighbour.base} with ${change.map(([name, value]) => `${name}: ${JSON.stringify(value)}`).join(', ')}`,
+          `'${neighbour.property}' catches it in ${neighbour.base} with ${setting.map(([name, value]) => `${name}: ${JSON.stringify(value)}`).join(', ')}`,
         ]
       : []),
   ]
@@ -104,9 +110,6 @@ export function acceptanceEntry({ id, differs = [] }: Pick<MutantOutput, 'id' | 
   return `{ mutants: [${quoted(id)}],${fields} because: '' },`
 }
 
-export const UNCALLED_ADVICE =
-  'Never called, and so not mutated. Add a configuration that calls each handler, or accept it with a reason:'
-
 export const uncalledHandlerEntries = ({ uncalledHandlers }: MutateOutput): string[] =>
   uncalledHandlers.map((handler) => acceptanceEntry({ id: uncalledHandlerId(handler) }))
 
@@ -114,7 +117,7 @@ export const unusedAcceptanceLines = ({ unusedAcceptances }: MutateOutput): stri
   unusedAcceptances.map(({ id, cause }) => `${id}: ${UNUSED_CAUSES[cause]}`)
 
 /** States what was not checked or compared. */
-export function limitSentences({ configs, mutants, counts, acceptedHandlers, partial }: MutateOutput): string[] {
+export function limitSentences({ kind, configs, mutants, counts, acceptedHandlers, partial }: MutateOutput): string[] {
   const names = (keep: (config: MutateOutput['configs'][number]) => boolean) =>
     configs.filter(keep).map(({ config }) => config)
   const listed = (all: readonly string[]) =>
@@ -124,7 +127,9 @@ export function limitSentences({ configs, mutants, counts, acceptedHandlers, par
   const byLemma = mutants.filter(({ onlyLemma, sampledIn }) => onlyLemma && sampledIn !== undefined)
   return [
     partial && 'Only the selected mutants and configurations were checked.',
-    large.length > 0 && `Outcomes were not compared in ${listed(large)}: too many states, or no run finishes.`,
+    MUTATE_WORDS[kind].comparesOutcomes &&
+      large.length > 0 &&
+      `Outcomes were not compared in ${listed(large)}: too many states, or no run finishes.`,
     sampled.length > 0 &&
       `The original did not get a whole default check in ${listed(sampled)}, so a rare branch may have no mutants; --thorough gives it one.`,
     counts.undecided > 0 &&
@@ -134,7 +139,7 @@ export function limitSentences({ configs, mutants, counts, acceptedHandlers, par
     byLemma.length > 0 &&
       `For ${count(byLemma.length, 'mutant')} caught only by a lemma, the contract got only short checks in some configurations; --thorough gives whole ones.`,
     acceptedHandlers.length > 0 &&
-      `Accepted as never called, and so not mutated: ${acceptedHandlers.map(({ handler }) => handler).join(', ')}.`,
+      `Accepted as ${MUTATE_WORDS[kind].uncalled}, and so not mutated: ${acceptedHandlers.map(({ handler }) => handler).join(', ')}.`,
   ].filter((sentence) => sentence !== false)
 }
 
@@ -178,8 +183,10 @@ export function mutateText(
     '',
     ...shown.flatMap((group) => [
       ...section(
-        `${groupTitle(group)} (${group.mutants.length})`,
+        `${groupTitle(group, output)} (${group.mutants.length})`,
         group.mutants.map((id) => lineOf(byId.get(id)!)),
+        // The survivors of a machine are all in one group, so it may be as long as all groups together.
+        MUTATE_WORDS[output.kind].comparesOutcomes ? LINES_MAX : GROUPS_MAX * LINES_MAX,
       ).slice(0, -1),
       ...exampleLines(group, style, verbose === true),
       '',
@@ -204,25 +211,25 @@ export function mutateText(
     ...section(`${UNVIOLATED_TITLE}. ${UNVIOLATED_ADVICE}`, unviolatedLines(output).map(escapeInvisible)),
     ...section('Acceptances that match no survivor', unusedAcceptanceLines(output)),
     ...section(ACCEPTANCE_ADVICE, open.map(acceptanceEntry), 3),
-    ...section(UNCALLED_ADVICE, uncalledHandlerEntries(output).map(escapeInvisible)),
+    ...section(MUTATE_WORDS[output.kind].uncalledAdvice, uncalledHandlerEntries(output).map(escapeInvisible)),
     ...limitSentences(output).flatMap((sentence) => wrapped(sentence, style, 0)),
     summary,
   ]
   return `${lines.join('\n')}\n`
 }
 
-const introText = ({ target, mutants }: MutateOutput): string =>
+const introText = ({ target, kind, mutants }: MutateOutput): string =>
   `To test the properties of ${escapeInvisible(target)}, Faultline broke it in ${count(mutants.length, 'way')}, and checked each broken version ` +
-  '(a mutant). In a mutant, one handler leaves out an effect (drop), leaves a field unchanged (skip), does nothing (ignore) ' +
-  'or reports a success as a failure (fail instead), or a crash loses a durable field (volatile). A mutant that passes the check has survived: a property may be missing.'
+  `(a mutant). In a mutant, ${MUTATE_WORDS[kind].operators}. A mutant that passes the check has survived: a property may be missing.`
 
-function gapsText({ counts, unusedAcceptances, uncalledHandlers }: MutateOutput): string {
+function gapsText({ kind, counts, unusedAcceptances, uncalledHandlers }: MutateOutput): string {
+  const { unit, neverRan } = MUTATE_WORDS[kind]
   const open = counts.undecided + counts['timed-out']
   return listText([
     ...(counts.survived === 0 ? [] : [`${count(counts.survived, 'mutant')} survived`]),
     ...(open === 0 ? [] : [`${count(open, 'mutant')} did not finish`]),
     ...(unusedAcceptances.length === 0 ? [] : [`${count(unusedAcceptances.length, 'acceptance')} went unused`]),
-    ...(uncalledHandlers.length === 0 ? [] : [`${count(uncalledHandlers.length, 'handler')} never ran`]),
+    ...(uncalledHandlers.length === 0 ? [] : [`${count(uncalledHandlers.length, unit)} ${neverRan}`]),
   ])
 }
 

@@ -72,6 +72,11 @@ const wrapSteps = (action: ErasedAction, wrap: (step: ErasedStep) => ErasedStep)
     : { values: action.values, body: (value) => wrapSteps(action.body(value), wrap) }
 
 export const wrapActions =
-  (actions: ErasedMachine['actions'], wrap: (step: ErasedStep) => ErasedStep): ErasedMachine['actions'] =>
+  (
+    actions: ErasedMachine['actions'],
+    wrap: (step: ErasedStep, action: string) => ErasedStep,
+  ): ErasedMachine['actions'] =>
   (config) =>
-    Object.fromEntries(Object.entries(actions(config)).map(([name, action]) => [name, wrapSteps(action, wrap)]))
+    Object.fromEntries(
+      Object.entries(actions(config)).map(([name, action]) => [name, wrapSteps(action, (step) => wrap(step, name))]),
+    )

@@ -25,13 +25,14 @@ export const propertyFor = (machine: AnyMachine, property: AnyProperty): AnyProp
 export function suiteOf(given: MachineSuite): Suite {
   const known = suites.get(given)
   if (known !== undefined) return known
-  const { machine, properties, proved, file } = given
+  const { machine, properties, proved, accepted, file } = given
   const made: Suite = {
     protocol: protocolOf(machine),
     properties: properties.map((property) => adaptProperty(machine, property)),
     variants: [],
     exhaustive: [],
     ...(proved !== undefined && { proved }),
+    ...(accepted !== undefined && { accepted: { protocol: protocolOf(machine), entries: accepted } }),
     file,
   }
   suites.set(given, made)

@@ -22,6 +22,8 @@ export interface MachineSuite {
   readonly properties: readonly MachineProperty<never>[]
   /** The configurations in which only a proof counts as a pass. */
   readonly proved?: readonly string[]
+  /** Survivors of `faultline mutate` that are harmless, each with the reason. */
+  readonly accepted?: SuiteOptions<never>['accepted']
   /** Path or URL of the file that defines the suite, if known. */
   readonly file: string | null
 }
@@ -43,17 +45,17 @@ function unsupportedKindError(machine: string, { kind, name }: Pick<Property<nev
 }
 
 /**
- * Binds a machine to its properties. The option `proved` names the configurations that must be proved, as in `suite`.
+ * Binds a machine to its properties. The options `proved` and `accepted` mean what they do in `suite`.
  *
  * @throws ModelError for a duplicate property name, an unknown configuration or an unsupported property kind
  */
 export function machineSuite<C extends object, V extends Variables>(
   machine: Machine<C, V>,
   properties: readonly Property<MachineView<Machine<C, V>>>[],
-  options: Pick<SuiteOptions<never>, 'proved'> = {},
+  options: Pick<SuiteOptions<never>, 'proved' | 'accepted'> = {},
 ): MachineSuite {
   const { name, definition } = machine
-  new Declaration(machineSuite).checkOptions(`${name}: machineSuite`, options, ['proved'])
+  new Declaration(machineSuite).checkOptions(`${name}: machineSuite`, options, ['proved', 'accepted'])
   const configs = Object.keys(definition.configs)
   const names = properties.map((property) => property.name)
   const twice = names.find((each, i) => names.indexOf(each) < i)
@@ -68,7 +70,9 @@ export function machineSuite<C extends object, V extends Variables>(
     return property as unknown as MachineProperty<never>
   })
   const proved = options.proved !== undefined && { proved: options.proved }
-  return announce('suite', machineSuite, { machine, properties: checked, ...proved, file: fileCalling(machineSuite) })
+  const accepted = options.accepted !== undefined && { accepted: options.accepted }
+  const file = fileCalling(machineSuite)
+  return announce('suite', machineSuite, { machine, properties: checked, ...proved, ...accepted, file })
 }
 
 /** Returns the properties that apply to a named configuration, or all of them for `null`. Scripts are left out. */

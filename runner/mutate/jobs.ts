@@ -1,17 +1,16 @@
 /** Handles the jobs of `mutate`, in a worker thread or in the calling thread. */
 import {
   applyMutant,
-  CallRecorder,
   compareOutcomes,
-  findOutcomes,
   type Mutant,
+  type Mutator,
+  mutatorOf,
   type OutcomeComparison,
   type QuiescentOutcome,
+  withModel,
 } from '../../explore/analyses/mutation/index.js'
 import { catchModelError, ModelError, type SystemOptions } from '../../kernel/index.js'
-import { wrapAllHandlers } from '../../kernel/internal.js'
 import type { Suite } from '../../properties/index.js'
-import { withProtocol } from '../../properties/kinds/origin/index.js'
 import type { ProtocolReference } from '../loading/find-protocol.js'
 import { suitesOf } from '../loading/targets.js'
 import { type JobHandler, WorkerLost } from '../workers/executor.js'
@@ -45,7 +44,7 @@ export interface MutationAnswers {
   prepare: object
   original: RecordedTrial
   mutant: TrialResult
-  /** Undefined if the configuration is too large to search completely. */
+  /** See `ConfigBaseline`. */
   outcomes: { readonly outcomes: readonly QuiescentOutcome[] | undefined; readonly states: number }
   compare: OutcomeComparison
 }
@@ -59,6 +58,12 @@ export interface MutationRequest {
 
 /** A configuration within these limits is searched completely for every mutant. */
 const SMALL_CONFIG = { states: SEARCH_STATES, calls: 20_000 }
+/** The states of a machine are cheaper, and the default check searches more of them too. */
+const SMALL_MACHINE = { states: 400_000, calls: 50_000 }
+const SURVEY_LIMITS: Readonly<Record<Mutator['kind'], typeof SMALL_CONFIG>> = {
+  protocol: SMALL_CONFIG,
+  machine: SMALL_MACHINE,
+}
 /** Higher than the original's limits, because a mutant that omits a cleanup has more states. */
 const MUTANT_LIMITS = { states: 5 * SMALL_CONFIG.states, calls: 5 * SMALL_CONFIG.calls }
 
@@ -76,7 +81,7 @@ export function createMutationHandler(): JobHandler {
 /** The kernel reports an interrupted handler as a model error. This turns it into a timeout, so it is not taken for a crash. */
 async function answerWithWatchdog(suite: Suite, job: MutationJob, stop: Stop, limitMs: number): Promise<object> {
   let timeout: unknown
-  const protocol = wrapAllHandlers(suite.protocol, (_, __, handler) => (...args) => {
+  const protocol = mutatorOf(suite.protocol).wrapCode((handler) => (...args) => {
     if (timeout !== undefined) throw timeout
     try {
       return runWithWatchdog(() => handler(...args), Math.ceil(limitMs))
@@ -85,7 +90,7 @@ async function answerWithWatchdog(suite: Suite, job: MutationJob, stop: Stop, li
       throw error
     }
   })
-  const result = await answer(withProtocol(suite, protocol), job, stop)
+  const result = await answer(withModel(suite, protocol), job, stop)
   if (timeout !== undefined) throw new WorkerLost(TIME_LIMIT_REASON)
   return result
 }
@@ -96,11 +101,12 @@ const systemOptions = (config: string): SystemOptions => ({
 
 async function answer(suite: Suite, job: MutationJob, stop: Stop): Promise<MutationAnswers[MutationJob['type']]> {
   const original = suite.protocol
+  const mutator = mutatorOf(original)
   switch (job.type) {
     case 'prepare':
       return {}
     case 'original': {
-      const recorder = new CallRecorder(original)
+      const recorder = mutator.record()
       const trial = await runTrial(suite, recorder.protocol, job.request, stop)
       const { calls, uncalled } = recorder
       const affected = recorder.mutants(trial.budgets ?? {})
@@ -110,8 +116,9 @@ async function answer(suite: Suite, job: MutationJob, stop: Stop): Promise<Mutat
       return runTrial(suite, applyMutant(original, job.mutant), job.request, stop)
     case 'outcomes': {
       // The trial that follows reports an error in the model.
-      const found = catchModelError(() => findOutcomes(original, systemOptions(job.config), SMALL_CONFIG))
-      return found instanceof ModelError || found === undefined ? { outcomes: undefined, states: Infinity } : found
+      const found = catchModelError(() => mutator.survey(systemOptions(job.config), SURVEY_LIMITS[mutator.kind]))
+      const small = found instanceof ModelError ? undefined : found
+      return { outcomes: small?.outcomes, states: small?.states ?? Infinity }
     }
     case 'compare': {
       const pair = { original, mutant: applyMutant(original, job.mutant) }

@@ -186,7 +186,7 @@ export class MutantCheck {
           const cost = estimatedCost(baseline, effort)
           if (cost > left || (effort === 'deep' && isCheap(baseline) && estimatedCost(baseline, 'default') <= left))
             continue
-          const reference = await original.passing(baseline.config, effort)
+          const reference = await original.passing({ config: baseline.config }, effort)
           if (reference.affectedIds.has(this.id)) {
             left -= cost
             await this.#check(baseline, effort, reference)
@@ -216,9 +216,15 @@ export class MutantCheck {
     properties?: readonly string[],
     scale = 1,
   ): Promise<void> {
-    const { config } = baseline
+    const { config, searchStates } = baseline
     this.#config = config
-    const trial = await this.trial({ config }, effort, scale * reference.cpuMs, properties, this.#byLemma !== undefined)
+    const trial = await this.trial(
+      { config, searchStates },
+      effort,
+      scale * reference.cpuMs,
+      properties,
+      this.#byLemma !== undefined,
+    )
     const violations = findViolations(trial, reference)
     this.violated.push(...violations.map(({ name }) => name))
     const ofContract = violations.find(({ name }) => !this.context.lemmas.has(name))

@@ -5,7 +5,7 @@ import { distinctMutants, type Mutant, mutantId, type QuiescentOutcome } from '.
 import { propertyTitle } from '../../traces/index.js'
 import type { RecordedTrial } from './jobs.js'
 import type { TimedPool } from './timed-pool.js'
-import { type Effort, findViolation, isAsExpected, type TrialSetting } from './trial.js'
+import { type Effort, findViolation, isAsExpected, SEARCH_STATES, type TrialSetting } from './trial.js'
 
 export interface OriginalTrial extends RecordedTrial {
   readonly affectedIds: ReadonlySet<string>
@@ -14,13 +14,15 @@ export interface OriginalTrial extends RecordedTrial {
 
 export interface ConfigBaseline {
   readonly config: string
-  /** Undefined if the configuration is too large to search completely. */
+  /** Undefined for a machine, and if the configuration is too large to search completely. */
   readonly outcomes: readonly QuiescentOutcome[] | undefined
   /** The number of reachable states, or infinity if the configuration is too large to search completely. */
   readonly states: number
   readonly outcomesCpuMs: number
   /** The effort of the short trial that each mutant gets in this configuration. */
   readonly effort: 'search' | 'sample'
+  /** The state limit of a `search` trial. */
+  readonly searchStates: number
   readonly trial: OriginalTrial
 }
 
@@ -34,6 +36,9 @@ export class OriginalFailure extends Error {
     super(message)
   }
 }
+
+/** The search of a mutant may have this many times the states of a machine that needs more than the usual limit. */
+const MUTANT_STATES_FACTOR = 1.25
 
 const COSTS = {
   neighbour: { base: 0.03, callsPerSecond: 40_000 },
@@ -74,8 +79,9 @@ export class OriginalTrials {
   }
 
   /** Throws `OriginalFailure` if the trial shows that a default check of the suite fails. */
-  async passing(config: string, effort: Effort, properties?: readonly string[]): Promise<OriginalTrial> {
-    const trial = await this.run({ config }, effort, properties)
+  async passing(setting: TrialSetting, effort: Effort, properties?: readonly string[]): Promise<OriginalTrial> {
+    const { config } = setting
+    const trial = await this.run(setting, effort, properties)
     if (trial.error !== undefined) throw new OriginalFailure(trial.error, config, 'invalid')
     const failed = findViolation(trial) ?? trial.properties.find((each) => each.isFinal && !isAsExpected(each))
     if (failed === undefined) return trial
@@ -90,13 +96,16 @@ export class OriginalTrials {
 
   async baseline(config: string): Promise<ConfigBaseline> {
     const { answer, cpuMs } = await this.pool.run({ type: 'outcomes', config })
-    const effort = answer.outcomes === undefined ? 'sample' : 'search'
+    const effort = answer.states === Infinity ? 'sample' : 'search'
+    const isExtended = effort === 'search' && answer.states > SEARCH_STATES
+    const searchStates = isExtended ? Math.ceil(MUTANT_STATES_FACTOR * answer.states) : SEARCH_STATES
     return {
       config,
       ...answer,
       outcomesCpuMs: cpuMs,
       effort,
-      trial: await this.passing(config, effort),
+      searchStates,
+      trial: await this.passing({ config, searchStates }, effort),
     }
   }
 
@@ -105,7 +114,7 @@ export class OriginalTrials {
     let open = trial.properties
     for (const effort of ['deep', 'default'] as const) {
       const names = open.filter((each) => !isAsExpected(each)).map(({ name }) => name)
-      if (names.length > 0) open = (await this.passing(config, effort, names)).properties
+      if (names.length > 0) open = (await this.passing({ config }, effort, names)).properties
     }
   }
 }

@@ -1,6 +1,6 @@
 /** Resolves the target of `mutate` to one suite and its configurations. */
 import { type Mutant, mutantId } from '../../explore/analyses/mutation/index.js'
-import { implementationOf, modelKind } from '../../kernel/index.js'
+import { implementationOf } from '../../kernel/index.js'
 import { propertiesFor } from '../../properties/index.js'
 import { configName, namedTarget, type Target } from '../loading/targets.js'
 import { UsageError } from '../platform/errors.js'
@@ -17,15 +17,13 @@ export async function mutationPlan(word: string, flags: MutateFlags): Promise<Mu
   const target = await namedTarget(word, 'mutate', flags)
   const { name, suite, protocol, caughtBy } = target
   const { runtime, configs } = protocol.definition
-  if (!modelKind(protocol).hasVariants)
-    throw new UsageError(`expected a protocol, got the plain machine ${name}, which has no handlers to mutate`)
   if (implementationOf(protocol.definition) !== undefined)
     throw new UsageError(
       `expected a model, got ${name}, which runs an implementation whose code Faultline cannot change: mutate the model's suite instead`,
     )
   if (runtime !== undefined)
     throw new UsageError(
-      `expected a protocol, got the simulation ${name}, whose code has no handlers to mutate: plant bugs in it as variants instead`,
+      `expected a protocol or a machine, got the simulation ${name}, whose code has no handlers to mutate: plant bugs in it as variants instead`,
     )
   if (caughtBy !== null)
     throw new UsageError(

@@ -6,6 +6,8 @@ import type { Trace } from '../../traces/index.js'
 /** The result of `mutate`, and the output of `faultline mutate --json`. */
 export interface MutateOutput {
   readonly target: string
+  /** In the result for a machine, a handler is an action or a step, and no outcomes are compared. */
+  readonly kind: 'protocol' | 'machine'
   /**
    * `invalid` if the original fails; `unknown` if it is undecided or has no mutants. Otherwise `valid`, unless `strict` is
    * set: then a survivor, an unused acceptance or an uncalled handler makes it `invalid`, and an undecided or timed-out
@@ -67,6 +69,8 @@ export interface MutantOutput {
   /** Such as `payment.receive.refund: skip wallet`. A suite accepts a survivor by this id. */
   readonly id: string
   readonly status: MutantStatus
+  /** For a machine: what the changed action or step does, such as `does not assign topic`. */
+  readonly change?: string
   /** The configuration in which it was caught, timed out or left a property undecided. */
   readonly config?: string
   /** The name of the property that caught it or was left undecided. */

@@ -1,5 +1,6 @@
 /** The implementation of `mutate` that the command line and the library share. */
 import type { Verdict } from '../../checkers/index.js'
+import { describeChange, mutatorOf } from '../../explore/analyses/mutation/index.js'
 import { createModelPool } from '../model-worker/index.js'
 import type { RunProgress } from '../options/types.js'
 import type { Stop } from '../workers/stop.js'
@@ -58,6 +59,7 @@ const STATUSES: readonly MutantStatus[] = [
   'undecided',
   'timed-out',
 ]
+const NO_MUTANTS = { protocol: 'no handler changed a state or had an effect', machine: 'no action changed a variable' }
 const NO_FINDINGS: Findings = {
   configs: [],
   mutants: [],
@@ -102,6 +104,7 @@ async function mutateSuite(
 ): Promise<Findings> {
   const { seed, quick, thorough, mutantTimeLimit } = flags
   const { acceptances } = plan
+  const { kind } = mutatorOf(plan.target.protocol)
   const each = <T, R>(phase: MutationProgress['phase'], items: readonly T[], action: (item: T) => Promise<R>) =>
     mapInOrder(items, pool.size, action, (done) => onProgress({ phase, done, total: items.length }))
 
@@ -111,7 +114,7 @@ async function mutateSuite(
   const cost = unfinished.reduce((sum, baseline) => sum + estimatedCost(baseline, 'default'), 0)
   const isWhollyChecked = thorough === true || (!quick && cost <= BUDGET.original)
   const wholeTrials = isWhollyChecked
-    ? await each('original', unfinished, ({ config }) => original.passing(config, 'default'))
+    ? await each('original', unfinished, ({ config }) => original.passing({ config }, 'default'))
     : []
   if (!quick && !isWhollyChecked) await each('original', unfinished, (baseline) => original.confirm(baseline))
 
@@ -148,7 +151,8 @@ async function mutateSuite(
   )
   const mutants = described.map((mutant, i) => {
     const neighbour = neighbours[survivors.indexOf(checks[i]!)]
-    return neighbour === undefined ? mutant : { ...mutant, neighbour }
+    const change = describeChange(checks[i]!.mutant)
+    return { ...mutant, ...(change && { change }), ...(neighbour && { neighbour }) }
   })
   const violated = [...checks.flatMap((check) => check.violated), ...neighbours.flatMap((each) => each?.property ?? [])]
   const retrialsMax = thorough ? Infinity : Math.max(RETRIALS_MIN, checks.length)
@@ -159,7 +163,7 @@ async function mutateSuite(
   const isUnconfirmed = quick && trials.some(({ properties }) => !properties.every(isAsExpected))
   const reason =
     mutants.length === 0
-      ? 'there are no mutants: no handler changed a state or had an effect'
+      ? `there are no mutants: ${NO_MUTANTS[kind]}`
       : isUnconfirmed && flags.strict
         ? 'the original has properties that a quick check leaves undecided'
         : undefined
@@ -249,6 +253,7 @@ function outputOf({ target }: MutationPlan, flags: MutateFlags, findings: Findin
   const counts = STATUSES.map((status) => [status, findings.mutants.filter((each) => each.status === status).length])
   return {
     target: target.name,
+    kind: mutatorOf(target.protocol).kind,
     verdict,
     strict: flags.strict === true,
     partial: flags.only !== undefined || flags.config !== undefined,

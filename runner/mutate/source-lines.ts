@@ -1,5 +1,5 @@
-/** Finds the line of the handler or list that a mutant changes. */
-import { locateHandler } from '../../kernel/internal.js'
+/** Finds the line of the handler, list, action or step that a mutant changes. */
+import { mutatorOf } from '../../explore/analyses/mutation/index.js'
 import type { CodeLine } from '../../traces/index.js'
 import { namedTarget } from '../loading/targets.js'
 import { relativeTo } from '../platform/file-names.js'
@@ -9,8 +9,7 @@ import type { MutateFlags } from './options.js'
 export async function mutantLocator(word: string, flags: MutateFlags): Promise<(id: string) => CodeLine | undefined> {
   const { protocol } = await namedTarget(word, 'mutate', flags)
   return (id) => {
-    const owner = id.slice(0, id.indexOf(': '))
-    const location = locateHandler(protocol, `${protocol.name}: ${owner.includes('.') ? owner : `${owner}.durable`}`)
+    const location = mutatorOf(protocol).locate(id.slice(0, id.indexOf(': ')))
     return location && { file: relativeTo('.', location.file)!, line: location.line }
   }
 }

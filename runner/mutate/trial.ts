@@ -1,10 +1,10 @@
 /** A trial: the phases of `check` on one protocol in one configuration, with reduced budgets and without shrinking. */
 
+import { withModel } from '../../explore/analyses/mutation/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import { isLiveness, isReachability, isSafety, requiresProgress } from '../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, type Budgets, ModelError, protocolName } from '../../kernel/index.js'
 import type { AnyProperty, Suite } from '../../properties/index.js'
-import { withProtocol } from '../../properties/kinds/origin/index.js'
 import { CHECK_OPTIONS } from '../check/options.js'
 import { startDirectRuns } from '../check/phases/direct.js'
 import { checkPhases } from '../check/phases/index.js'
@@ -34,6 +34,8 @@ export interface TrialSetting {
   /** The name of a configuration, or JSON fields that replace those of the first configuration. */
   readonly config: string
   readonly faults?: FaultBudgets
+  /** The state limit of a `search` trial. Default: `SEARCH_STATES`. */
+  readonly searchStates?: number
 }
 
 export interface TrialRequest extends TrialSetting {
@@ -67,7 +69,7 @@ export const SEARCH_STATES = 200_000
 
 export const TIME_LIMIT_REASON = 'it exceeded its time limit'
 
-function withEffort(plan: SamplingPlan, effort: Effort): SamplingPlan {
+function withEffort(plan: SamplingPlan, { effort, searchStates = SEARCH_STATES }: TrialRequest): SamplingPlan {
   const reduced = (runs: number, states: number, guidedSteps = 0): SamplingPlan => ({
     ...plan,
     runs,
@@ -87,7 +89,7 @@ function withEffort(plan: SamplingPlan, effort: Effort): SamplingPlan {
     case 'retrial':
       return { ...reduced(20, 500), depth: 60 }
     case 'search':
-      return reduced(100, SEARCH_STATES)
+      return reduced(100, searchStates)
     case 'sample':
       return reduced(400, 2_000)
     case 'deep':
@@ -101,7 +103,7 @@ function withEffort(plan: SamplingPlan, effort: Effort): SamplingPlan {
 export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequest, stop: Stop): Promise<TrialResult> {
   const { config, faults, effort, seed, properties: names, omitsLemmas } = request
   // A mutant that only outgrows a required proof has not been caught, and the efforts decide how far it is searched.
-  const { proved: _, ...mutated } = withProtocol(suite, protocol)
+  const { proved: _, ...mutated } = withModel(suite, protocol)
   const inMemory = { suite: { ...mutated, variants: [] }, file: null }
   return withEnvironment({ inProcess: true, inMemory }, () =>
     createModelPool(1).use(async (pool) => {
@@ -129,7 +131,7 @@ export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequ
       }
       // A failed assertion is always shrunk, but need not be proved shortest.
       const plan = {
-        ...withEffort(sampling, effort),
+        ...withEffort(sampling, request),
         // The efforts are the rounds of a mutant.
         firstRound: undefined,
         // A script was written with a bug in mind, so it would overstate what the properties catch.

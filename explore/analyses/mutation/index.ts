@@ -1,6 +1,15 @@
-/** Mutation testing of a suite: semantic mutants of a protocol, and the comparison of their outcomes with the original's. */
-export { CallRecorder, distinctMutants } from './call-recorder.js'
-export { applyMutant, type Mutant, mutantId } from './mutant.js'
+/** Mutation testing of a suite: semantic mutants of a protocol or a machine, and the comparison of their outcomes with the original's. */
+export { CallRecorder } from './call-recorder.js'
+export {
+  applyMutant,
+  describeChange,
+  distinctMutants,
+  type Mutant,
+  type Mutator,
+  mutantId,
+  mutatorOf,
+  withModel,
+} from './mutant.js'
 export { type Neighbour, neighboursOf } from './neighbours.js'
 export {
   compareOutcomes,

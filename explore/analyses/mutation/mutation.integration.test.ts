@@ -7,15 +7,8 @@ import { randomProtocols } from '../../../test/random-protocol.js'
 import { Reference } from '../../../test/reference.js'
 import { canonical } from '../../../test/reference-state.js'
 import { tries } from '../../../test/thorough.js'
-import {
-  applyMutant,
-  CallRecorder,
-  compareOutcomes,
-  distinctMutants,
-  findOutcomes,
-  type Mutant,
-  mutantId,
-} from './index.js'
+import { applyMutant, CallRecorder, compareOutcomes, distinctMutants, findOutcomes, mutantId } from './index.js'
+import type { HandlerMutant } from './handler-mutant.js'
 
 const STATES_MAX = 120
 const LIMITS = { states: 100_000, calls: 100_000 }
@@ -31,15 +24,15 @@ const EFFECTS = {
 } satisfies Record<string, (effect: { effect: string; timer?: string; message?: { type: string } }) => boolean>
 
 /** Every mutant that the vocabulary of the random protocols allows. */
-const CANDIDATES = ['left', 'right'].flatMap((role): Mutant[] => [
+const CANDIDATES = ['left', 'right'].flatMap((role): HandlerMutant[] => [
   { role, operator: 'volatile', field: 'kept' },
   ...['init', ...HANDLERS].flatMap((handler) =>
-    Object.keys(EFFECTS).map((effect): Mutant => ({ role, handler, operator: 'drop', effect })),
+    Object.keys(EFFECTS).map((effect): HandlerMutant => ({ role, handler, operator: 'drop', effect })),
   ),
-  ...HANDLERS.flatMap((handler): Mutant[] => [
+  ...HANDLERS.flatMap((handler): HandlerMutant[] => [
     { role, handler, operator: 'ignore' },
     { role, handler, operator: 'fail instead' },
-    ...['n', 'kept', 'op'].map((field): Mutant => ({ role, handler, operator: 'skip', field })),
+    ...['n', 'kept', 'op'].map((field): HandlerMutant => ({ role, handler, operator: 'skip', field })),
   ]),
 ])
 
@@ -49,7 +42,7 @@ type State = { get(field: string): unknown; set(field: string, value: unknown): 
 type Handler = (...args: unknown[]) => Transition<State> | Choice<State>
 
 /** An implementation of the operators that shares no code with `applyMutant`. */
-function mutateByHand(protocol: AnyProtocol, mutant: Mutant): AnyProtocol {
+function mutateByHand(protocol: AnyProtocol, mutant: HandlerMutant): AnyProtocol {
   const role = { ...protocol.definition.roles[mutant.role]!.definition } as Record<string, unknown>
   if (mutant.operator === 'volatile') role.durable = []
   else {
@@ -127,7 +120,7 @@ function outcomesOf(protocol: AnyProtocol): Map<string, number> | undefined {
   return outcomes
 }
 
-function derive(protocol: AnyProtocol): Mutant[] {
+function derive(protocol: AnyProtocol): HandlerMutant[] {
   const recorder = new CallRecorder(protocol)
   outcomesOf(recorder.protocol)
   return recorder.mutants(new System(protocol).cluster.budgets)
@@ -185,12 +178,12 @@ test('outcomes are compared as by brute force, and the run that is shown is a sh
 
 test('`fail instead` adds no `ignore` to a handler that only responds, which a list of accepted mutants would lack', () => {
   const at = { role: 'left', handler: 'receive.x' }
-  const responding: Mutant[] = [
+  const responding: HandlerMutant[] = [
     { ...at, operator: 'drop', effect: 'complete' },
     { ...at, operator: 'fail instead' },
     { ...at, operator: 'ignore' },
   ]
-  const hasIgnore = (mutants: Mutant[]) => distinctMutants(mutants).some(({ operator }) => operator === 'ignore')
+  const hasIgnore = (mutants: HandlerMutant[]) => distinctMutants(mutants).some(({ operator }) => operator === 'ignore')
   expect(hasIgnore(responding)).toBe(false)
   expect(hasIgnore([...responding, { ...at, operator: 'skip', field: 'n' }])).toBe(true)
 })

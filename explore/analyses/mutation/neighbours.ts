@@ -1,5 +1,5 @@
 /** The configurations that differ from a named one by one more fault, or in one field. */
-import { type AnyField, type AnyProtocol, type Budgets, samplesOf } from '../../../kernel/index.js'
+import { type AnyField, type AnyProtocol, type Budgets, modelKind, samplesOf } from '../../../kernel/index.js'
 
 export interface Neighbour {
   /** The named configuration, and the fields or fault budgets that differ from it. */
@@ -33,10 +33,11 @@ function otherValues(field: AnyField | undefined, now: unknown, samples: readonl
 
 /** `budgets` are those of the configuration. The results may be invalid, or equal to a named configuration. */
 export function neighboursOf(
-  { definition: { configs, fields = {} } }: AnyProtocol,
+  protocol: AnyProtocol,
   base: string,
   budgets: Budgets,
 ): { readonly byFault: Neighbour[]; readonly byField: Neighbour[] } {
+  const { configs, fields = {} } = protocol.definition
   const config = configs[base] as Readonly<Record<string, unknown>>
   const [name, declared] = Object.entries(fields).find(([, field]) => 'budgets' in field) ?? []
   // Properties may depend on the faults in a configuration, so those are changed there if possible.
@@ -45,7 +46,7 @@ export function neighboursOf(
       ? raisedBudgets((config[name!] ?? {}) as Counts, (fault) => fault in declared.budgets).map(
           (raised): Neighbour => ({ base, fields: { [name!]: { ...(config[name!] as object), ...raised } } }),
         )
-      : raisedBudgets(budgets, () => true).map((faults): Neighbour => ({ base, faults }))
+      : raisedBudgets(budgets, () => modelKind(protocol).hasFaults).map((faults): Neighbour => ({ base, faults }))
   const byField = Object.keys(config).flatMap((field) =>
     otherValues(fields[field], config[field], samplesOf(configs, field)).map(
       (value): Neighbour => ({ base, fields: { [field]: value } }),

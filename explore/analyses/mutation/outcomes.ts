@@ -19,7 +19,7 @@ import { replayTrace, type Trace } from '../../../traces/index.js'
 import { valueWords } from '../../../traces/render/index.js'
 import { searchOf } from '../../exhaustive/sound-search.js'
 import { CallRecorder } from './call-recorder.js'
-import type { RoleState } from './mutant.js'
+import type { RoleState } from './handler-mutant.js'
 
 /** Canonical JSON text by part: `responses`, or `role.field` with one value per node of the role. */
 export type QuiescentOutcome = Readonly<Record<string, string>>

@@ -28,6 +28,23 @@ const WRITTEN = Symbol.for('faultline.written-result')
 export const writtenResultOf = (result: unknown): unknown =>
   (result as { [WRITTEN]?: unknown } | undefined)?.[WRITTEN] ?? result
 
+/** What the action of one step or fault of one process was generated from. */
+export interface GeneratedAction {
+  readonly process: FlatProcess
+  readonly self: unknown
+  readonly instruction: Instruction
+  /** The index of the step in its process. A fault has none. */
+  readonly index: number | undefined
+  /** Generates the action again from other code. A step may also be given another index. */
+  rebuild(code: ErasedStep, index?: number): ErasedStep
+}
+
+const GENERATED = Symbol.for('faultline.generated-action')
+
+/** Returns `undefined` for a plain action. */
+export const generatedActionOf = (action: ErasedStep): GeneratedAction | undefined =>
+  (action as { [GENERATED]?: GeneratedAction })[GENERATED]
+
 export class ProcessActions {
   /** A system shows all of its states through the same few objects. */
   readonly #states = new WeakMap<StateVariables, object>()
@@ -41,18 +58,26 @@ export class ProcessActions {
     this.#hasBlocks = process.hasBlocks
   }
 
-  step(index: number): ErasedStep {
+  step(index: number, step = this.process.steps[index]!): ErasedStep {
     const { label, offset } = this.process.positions[index]!
-    const step = this.process.steps[index]!
-    return (variables: StateVariables) =>
+    const action = (variables: StateVariables): unknown =>
       variables[LABEL_VARIABLE]!.get(this.self) === label &&
       (!this.#hasBlocks || variables[BLOCK_VARIABLE]!.get(this.self) === offset) &&
       this.#take(step, variables, index + 1)
+    return this.#withOrigin(action, step, index)
   }
 
   fault(fault: Instruction): ErasedStep {
-    return (variables: StateVariables) =>
+    const action = (variables: StateVariables): unknown =>
       variables[LABEL_VARIABLE]!.get(this.self) !== 'done' && this.#take(fault, variables, undefined)
+    return this.#withOrigin(action, fault, undefined)
+  }
+
+  #withOrigin(action: ErasedStep, instruction: Instruction, index: number | undefined): ErasedStep {
+    const rebuild = (code: ErasedStep, place = index): ErasedStep =>
+      place === undefined ? this.fault({ ...instruction, code }) : this.step(place, { ...instruction, code })
+    const origin: GeneratedAction = { process: this.process, self: this.self, instruction, index, rebuild }
+    return Object.assign(action, { [GENERATED]: origin })
   }
 
   /** `following` is the position after a step without `goto`, and `undefined` for a fault. */
@@ -127,7 +152,7 @@ export class ProcessActions {
 }
 
 /** An object with `config` is the whole state, which the step has spread into its result. */
-const isOutcome = (value: unknown): value is NamedValues =>
+export const isOutcome = (value: unknown): value is NamedValues =>
   typeof value === 'object' &&
   value !== null &&
   !Array.isArray(value) &&

@@ -189,7 +189,6 @@ test.each([
   [[`${FILE}/reviewed`, '--only', 'nothing'], "expected --only to be part of a mutant's id"],
   [[`${FILE}/reviewed`, '--only', 'skip total | skip totl'], "got 'skip totl'"],
   [[FILE], 'expected one suite in'],
-  [['specs/die-hard'], 'got the plain machine'],
   [['two-phase-commit/impatient-participant'], 'got the planted bug'],
 ])('refuses %j', async (words, message) => {
   const { code, stderr } = await faultline(['mutate', ...words])
