@@ -1,4 +1,4 @@
-/** `faultline mutate`: checks the mutants of a protocol against its suite, and reports the survivors. */
+/** `faultline mutate`: checks the mutants of a model against its suite, and reports the survivors. */
 import { expandTargets, onlyTarget } from '../../runner/loading/index.js'
 import { type MutateFlags, type MutationProgress, mutantLocator, runMutate } from '../../runner/mutate/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'

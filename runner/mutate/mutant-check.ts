@@ -31,6 +31,11 @@ export interface MutationContext {
   readonly seed: number
   /** The names of the suite's lemmas. */
   readonly lemmas: ReadonlySet<string>
+  /**
+   * Whether a mutant gets long trials in a configuration that a short one decided for the original. If the search of such a mutant
+   * of a machine did not finish, it has usually lost a bound, and no trial would finish.
+   */
+  readonly pursuesOutgrown: boolean
   /** The CPU limit of a mutant's job, given the time that the original's took. */
   readonly timeLimitMs: (originalMs: number) => number
 }
@@ -169,11 +174,12 @@ export class MutantCheck {
   /** Runs the long trials that fit `budget`, in the units of `estimatedCost`. */
   checkDeeply(budget: number): Promise<void> {
     return this.#guarded(async () => {
-      const { original } = this.context
+      const { original, pursuesOutgrown } = this.context
+      const isPursued = ({ trial }: ConfigBaseline): boolean => pursuesOutgrown || !isFinalTrial(trial)
       let left = budget
       // Checking a single suspected property is the cheapest way to catch the mutant. Choose the one whose witness the
       // original finds earliest, because its absence is least likely to be due to chance.
-      const [likeliest] = [...this.#suspected].sort(
+      const [likeliest] = this.#suspected.filter(({ baseline }) => isPursued(baseline)).sort(
         (a, b) => (a.property.run ?? Infinity) - (b.property.run ?? Infinity),
       )
       if (likeliest !== undefined) {
@@ -183,6 +189,7 @@ export class MutantCheck {
       for (const effort of ['deep', 'default'] as const)
         for (const baseline of this.#open) {
           if (this.#decision !== undefined) return
+          if (!isPursued(baseline)) continue
           const cost = estimatedCost(baseline, effort)
           if (cost > left || (effort === 'deep' && isCheap(baseline) && estimatedCost(baseline, 'default') <= left))
             continue

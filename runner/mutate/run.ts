@@ -42,7 +42,9 @@ type Findings = Pick<
 >
 
 /** Budgets of the long trials, in the units of `estimatedCost`. Each is divided equally among the mutants that need it. */
-const BUDGET = { original: 20, survivors: 240, pastLemmas: 60, neighbours: 10 }
+const BUDGET = { original: 20, pastLemmas: 60, neighbours: 10 }
+/** Most steps of a machine are memoised and so not counted as calls, which makes the estimates of its trials too low. */
+const SURVIVORS_BUDGET = { protocol: 240, machine: 60 }
 /** The properties that no mutant has violated get one further trial per mutant, and at least this many in all. */
 const RETRIALS_MIN = 32
 /**
@@ -121,7 +123,9 @@ async function mutateSuite(
   const timeLimitMs = (originalMs: number): number =>
     mutantTimeLimit ?? TIME_LIMIT.baseMs + TIME_LIMIT.factor * originalMs
   const lemmas = new Set(plan.target.suite.properties.filter(({ lemma }) => lemma).map(({ name }) => name))
-  const context: MutationContext = { pool, original, baselines: [...inOrder].sort(byCost), seed, lemmas, timeLimitMs }
+  const pursuesOutgrown = kind === 'protocol' || thorough === true || flags.only !== undefined
+  const baselines = [...inOrder].sort(byCost)
+  const context: MutationContext = { pool, original, baselines, seed, lemmas, pursuesOutgrown, timeLimitMs }
   // A default check may reach handlers and branches that the short trials did not.
   const trials = [...inOrder.map(({ trial }) => trial), ...wholeTrials]
   const checks = selectMutants(mutantsOf(trials), flags).map((mutant) => new MutantCheck(mutant, context))
@@ -138,7 +142,7 @@ async function mutateSuite(
   const pending = quick ? [] : checks.filter(isPending)
   const pastLemmas = quick ? [] : checks.filter((check) => check.isCaughtOnlyByLemma && check.openConfigs.length > 0)
   const shareOf = (check: MutantCheck): number =>
-    pending.includes(check) ? BUDGET.survivors / pending.length : BUDGET.pastLemmas / pastLemmas.length
+    pending.includes(check) ? SURVIVORS_BUDGET[kind] / pending.length : BUDGET.pastLemmas / pastLemmas.length
   await each('survivors', [...pending, ...pastLemmas], (check) =>
     check.checkDeeply(thorough ? Infinity : shareOf(check)),
   )

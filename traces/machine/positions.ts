@@ -10,6 +10,12 @@ export function withoutPositions(state: StateJson): StateJson {
   return offsets === undefined ? state : data
 }
 
+/** The offsets within blocks mean nothing to a reader, who sees the step of a block in the name of its action. */
+export function withoutBlockOffsets(state: StateJson): StateJson {
+  const { [BLOCK_VARIABLE]: _, ...shown } = state
+  return shown
+}
+
 /** Describes each process whose position differs: `r1 goes to Mark`. Without a state before, that is every process. */
 export function movesBetween(before: StateJson | undefined, now: StateJson): string[] {
   if (now[BLOCK_VARIABLE] === undefined) return []

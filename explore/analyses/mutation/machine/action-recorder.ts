@@ -58,12 +58,22 @@ export class ActionRecorder {
     this.#mutants.set(actionMutantId(mutant), mutant)
   }
 
+  #call(call: () => unknown, onDisabled: () => void): unknown {
+    // A choice without options disables the action by throwing.
+    let result: unknown = false
+    this.calls++
+    try {
+      result = call()
+      return result
+    } finally {
+      if (isDisabled(result)) onDisabled()
+    }
+  }
+
   #recordAction(action: ErasedStep, site: string): ErasedStep {
     return (variables: object) => {
       const view = viewBehind(variables)
-      this.calls++
-      this.#noteGuard(action, site, view)
-      const result = action(variables as never)
+      const result = this.#call(() => action(variables as never), () => this.#noteGuard(action, site, view))
       this.#noteAssignments(site, outcomesOf(result), (name, value) => changesVariable(view, name, value))
       return result
     }
@@ -73,13 +83,10 @@ export class ActionRecorder {
     const { instruction, index } = generated
     let view: VariablesView
     const recorded = generated.rebuild((state: NamedValues) => {
-      this.calls++
-      // What a fault assigns describes the environment, so only its `goto` is mutated.
-      if (index !== undefined) {
-        this.#noteGuard(action, site, view)
-        this.#notePair(generated, index, [])
-      }
-      const result = instruction.code(state as never)
+      // A fault describes the environment, so only its `goto` is mutated.
+      const noteGuard = index === undefined ? () => {} : () => this.#noteGuard(action, site, view)
+      if (index !== undefined) this.#notePair(generated, index, [])
+      const result = this.#call(() => instruction.code(state as never), noteGuard)
       const outcomes = outcomesOf(result)
       for (const { goto } of outcomes) this.#noteGoto(generated, site, goto)
       if (index === undefined) return result

@@ -3,7 +3,7 @@
 import { type Signal, signal } from '@preact/signals'
 import { useEffect, useMemo } from 'preact/hooks'
 import { actionWords } from '../../../machine/action-words.js'
-import { movesBetween, withoutPositions } from '../../../machine/positions.js'
+import { movesBetween, withoutBlockOffsets, withoutPositions } from '../../../machine/positions.js'
 import type { MachinePage } from '../../../report/space.js'
 import { SCRIPT_WORDS } from '../../../script-words.js'
 import type { Sign } from '../../help-dialog.js'
@@ -20,7 +20,7 @@ const SCRIPT_VERDICTS = { followed: 'valid', impossible: 'invalid', undecided: '
 
 export function MachineScreen({ page, frame }: { page: MachinePage; frame: PageFrame }) {
   const step = useMemo(() => signal(page.steps.length - 1), [page])
-  const trees = useMemo(() => page.steps.map(({ state }) => treeOf(state)), [page])
+  const trees = useMemo(() => page.steps.map(({ state }) => treeOf(withoutBlockOffsets(state))), [page])
   const data = useMemo(() => page.steps.map(({ state }) => treeOf(withoutPositions(state))), [page])
   useEffect(() => restoreStep(step, page), [step, page])
   const last = page.steps.length - 1
@@ -185,7 +185,8 @@ function ActionSource({ label, step }: { label: string | null; step: number }) {
   if (!sources) return null
   const action = label?.replace(/\(.*/s, '')
   const name = action === undefined ? 'machine.init' : `machine.receive.${action}`
-  const { handler } = sourcesAt(sources, sources.base, name)
+  // An instance has an entry of its own if its code is not that of the action's first instance.
+  const handler = sourcesAt(sources, sources.base, `machine.receive.${label}`).handler ?? sourcesAt(sources, sources.base, name).handler
   if (handler === undefined) return null
   return (
     <section class="panel source" aria-labelledby="source-title">
