@@ -179,9 +179,9 @@ export class MutantCheck {
       let left = budget
       // Checking a single suspected property is the cheapest way to catch the mutant. Choose the one whose witness the
       // original finds earliest, because its absence is least likely to be due to chance.
-      const [likeliest] = this.#suspected.filter(({ baseline }) => isPursued(baseline)).sort(
-        (a, b) => (a.property.run ?? Infinity) - (b.property.run ?? Infinity),
-      )
+      const [likeliest] = this.#suspected
+        .filter(({ baseline }) => isPursued(baseline))
+        .sort((a, b) => (a.property.run ?? Infinity) - (b.property.run ?? Infinity))
       if (likeliest !== undefined) {
         const { baseline, property } = likeliest
         await this.#check(baseline, 'default', baseline.trial, [property.name], 20)

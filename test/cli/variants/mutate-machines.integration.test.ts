@@ -69,7 +69,9 @@ test('refuses a suite that fails without a mutant', async () => {
 test('the report names the process, the step and the line of a survivor', async () => {
   const { code, stdout } = await faultline(['mutate', `${FILE}/steadyRelay`, '--only', 'swap Mark', '--workers', '1'])
   expect(code).toBe(0)
-  expect(stdout).toMatch(/relay\.Publish: swap Mark \(\S*mutated-machines\.ts:\d+\)\s+runs after Mark instead of before it/)
+  expect(stdout).toMatch(
+    /relay\.Publish: swap Mark \(\S*mutated-machines\.ts:\d+\)\s+runs after Mark instead of before it/,
+  )
   expect(stdout).not.toMatch(/handler|not compared/)
 })
 

@@ -73,7 +73,10 @@ export class ActionRecorder {
   #recordAction(action: ErasedStep, site: string): ErasedStep {
     return (variables: object) => {
       const view = viewBehind(variables)
-      const result = this.#call(() => action(variables as never), () => this.#noteGuard(action, site, view))
+      const result = this.#call(
+        () => action(variables as never),
+        () => this.#noteGuard(action, site, view),
+      )
       this.#noteAssignments(site, outcomesOf(result), (name, value) => changesVariable(view, name, value))
       return result
     }

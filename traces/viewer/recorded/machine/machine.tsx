@@ -186,7 +186,9 @@ function ActionSource({ label, step }: { label: string | null; step: number }) {
   const action = label?.replace(/\(.*/s, '')
   const name = action === undefined ? 'machine.init' : `machine.receive.${action}`
   // An instance has an entry of its own if its code is not that of the action's first instance.
-  const handler = sourcesAt(sources, sources.base, `machine.receive.${label}`).handler ?? sourcesAt(sources, sources.base, name).handler
+  const handler =
+    sourcesAt(sources, sources.base, `machine.receive.${label}`).handler ??
+    sourcesAt(sources, sources.base, name).handler
   if (handler === undefined) return null
   return (
     <section class="panel source" aria-labelledby="source-title">
