@@ -7,7 +7,7 @@ import {
   mutatorOf,
   type OutcomeComparison,
   type QuiescentOutcome,
-  withModel,
+  withModelReplaced,
 } from '../../explore/analyses/mutation/index.js'
 import { catchModelError, ModelError, type SystemOptions } from '../../kernel/index.js'
 import type { Suite } from '../../properties/index.js'
@@ -90,7 +90,7 @@ async function answerWithWatchdog(suite: Suite, job: MutationJob, stop: Stop, li
       throw error
     }
   })
-  const result = await answer(withModel(suite, protocol), job, stop)
+  const result = await answer(withModelReplaced(suite, protocol), job, stop)
   if (timeout !== undefined) throw new WorkerLost(TIME_LIMIT_REASON)
   return result
 }

@@ -1,6 +1,6 @@
 /** A trial: the phases of `check` on one protocol in one configuration, with reduced budgets and without shrinking. */
 
-import { withModel } from '../../explore/analyses/mutation/index.js'
+import { withModelReplaced } from '../../explore/analyses/mutation/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import { isLiveness, isReachability, isSafety, requiresProgress } from '../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, type Budgets, ModelError, protocolName } from '../../kernel/index.js'
@@ -103,7 +103,7 @@ function withEffort(plan: SamplingPlan, { effort, searchStates = SEARCH_STATES }
 export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequest, stop: Stop): Promise<TrialResult> {
   const { config, faults, effort, seed, properties: names, omitsLemmas } = request
   // A mutant that only outgrows a required proof has not been caught, and the efforts decide how far it is searched.
-  const { proved: _, ...mutated } = withModel(suite, protocol)
+  const { proved: _, ...mutated } = withModelReplaced(suite, protocol)
   const inMemory = { suite: { ...mutated, variants: [] }, file: null }
   return withEnvironment({ inProcess: true, inMemory }, () =>
     createModelPool(1).use(async (pool) => {

@@ -8,7 +8,7 @@ export {
   type Mutator,
   mutantId,
   mutatorOf,
-  withModel,
+  withModelReplaced,
 } from './mutant.js'
 export { type Neighbour, neighboursOf } from './neighbours.js'
 export {
