@@ -7,8 +7,8 @@ import { randomProtocols } from '../../../test/random-protocol.js'
 import { Reference } from '../../../test/reference.js'
 import { canonical } from '../../../test/reference-state.js'
 import { tries } from '../../../test/thorough.js'
-import { applyMutant, CallRecorder, compareOutcomes, distinctMutants, findOutcomes, mutantId } from './index.js'
 import type { HandlerMutant } from './handler-mutant.js'
+import { applyMutant, CallRecorder, compareOutcomes, distinctMutants, findOutcomes, mutantId } from './index.js'
 
 const STATES_MAX = 120
 const LIMITS = { states: 100_000, calls: 100_000 }
