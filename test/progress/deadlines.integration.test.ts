@@ -64,8 +64,7 @@ async function outcomesOf(subject: ReturnType<typeof lease>): Promise<string[]> 
   return [...new Set(properties.map(({ verdict, cause }) => cause ?? verdict))]
 }
 
-/** Later than any tick that a search reaches. */
-const OUT_OF_REACH = 2 ** 50
+const YEAR_MS = 365 * 86_400_000
 
 describe('a lease that is freed', () => {
   test.each(['timer', 'timer beside a poll', 'chain of timers', 'kept message'] as const)(
@@ -90,21 +89,15 @@ describe('a lease that is freed', () => {
     expect(await outcomesOf(lease('timer', { ticks: 600 }))).toEqual(['vacuous', 'valid'])
   })
 
-<<<<<<< HEAD
   test('is judged around a deadline of a year in milliseconds', async () => {
     const subject = lease('timer', { ticks: YEAR_MS })
     expect(await outcomesOf(subject)).toEqual(['vacuous', 'valid'])
     expect(await outcomesOf(lease('timer', { ticks: YEAR_MS, frees: false }))).toEqual(['invalid'])
-=======
-  test('is not judged if every deadline is too far away to be searched', async () => {
-    const subject = lease('timer', { ticks: OUT_OF_REACH })
-    expect(await outcomesOf(subject)).toEqual(['vacuous'])
->>>>>>> mutants
     expect((await exhaust(subject, { workers: 1 })).properties[0]!.reason).toContain('raise the horizon')
   })
 
   test('does not prolong a quick check if no run could judge it', async () => {
-    const { targets } = await check(lease('timer', { ticks: OUT_OF_REACH }), { quick: true, depth: 20 })
+    const { targets } = await check(lease('timer', { ticks: YEAR_MS }), { quick: true, depth: 20 })
     expect(targets[0]).toMatchObject({ runs: 100, properties: [{ verdict: 'unknown', cause: 'vacuous' }] })
   })
 })
