@@ -1,6 +1,7 @@
 /**
- * Finds the sets and functions of a machine that are compared by identity. An operator leaves no trace at run time, so this reads
- * the source. A finding prevents a pass, so a value counts only if it can be traced to a variable of the machine.
+ * Finds the sets and functions of a machine that are compared by identity, or tested as if they were one of their values. An
+ * operator leaves no trace at run time, so this reads the source. A finding prevents a pass, so a value counts only if it can be
+ * traced to a variable of the machine.
  */
 import type { SourceLocation } from '../../base/errors.js'
 import { bindingOf, initialValueOf, isAssignee, referencesTo } from './bindings.js'
@@ -32,6 +33,10 @@ const TAKES_STATE = /^(always|sometimes|eventually(Always)?|leadsTo|everyStep|re
 
 export function findComparedCollections(code: UsedCode, variables: Variables): LocatedSlip[] {
   if (variables.size === 0) return []
+  return [...findIdentityTests(code, variables), ...findScalarTests(code, variables)]
+}
+
+function findIdentityTests(code: UsedCode, variables: Variables): LocatedSlip[] {
   const finder = new ComparisonFinder(code, variables)
   return code.nodes.flatMap((node) => {
     const operator = finder.identityTestOf(node)
@@ -42,6 +47,46 @@ export function findComparedCollections(code: UsedCode, variables: Variables): L
     const problem = `${operator} compares a ${what} by identity, not by its contents`
     return { problem, advice: `use ${fix}`, location: code.chain.locate(node.parent) }
   })
+}
+
+/**
+ * A step reads its local as a value, but a property gets a function of the ids, so `leader !== null` there is always true. The
+ * compiler accepts that test. It is also how code tells a collection from something else, so the value must always be one.
+ */
+function findScalarTests(code: UsedCode, variables: Variables): LocatedSlip[] {
+  const finder = new ComparisonFinder(code, variables, 'always')
+  return code.nodes.flatMap((node) => {
+    const isNumber = /^([<>]=?|[-*/%])$/.test(node.parent.operator ?? '')
+    const isTested = isNumber || isCondition(node) || comparedWith(node).some(isLiteral)
+    const kind = isTested ? finder.kindOf(node) : undefined
+    // A set that is used as a number is refused when that happens.
+    if (kind === undefined || kind === 'state' || (kind === 'set' && isNumber) || guardsItsUse(code, node)) return []
+    const name = code.chain.textOf(node)
+    const [what, fix] =
+      kind === 'set'
+        ? ['is a set', `${name}.has(element) or ${name}.size`]
+        : ['has a value for each key', `${name}.get(key)`]
+    const problem = `${name} ${what}, but is tested like a single value, whatever it holds`
+    return { problem, advice: `use ${fix}`, location: code.chain.locate(node) }
+  })
+}
+
+const isLiteral = (node: SyntaxNode | undefined): boolean => node?.type === 'Literal'
+
+/** Whether only the truth of a value is used. */
+function isCondition({ role, parent }: SyntaxNode): boolean {
+  if (role === 'LogicalExpression.right') return isCondition(parent)
+  if (role === 'LogicalExpression.left') return parent.operator !== '??'
+  return parent.operator === '!' || /^(ConditionalExpression|(If|While)Statement)\.test$/.test(role)
+}
+
+/** A needless test before a real use, as in `votes && votes.has(id)`, changes no result. */
+function guardsItsUse({ chain }: UsedCode, node: SyntaxNode): boolean {
+  const isNullTest = node.parent.operator === '!' || comparandOf(node)?.raw === 'null'
+  const { role, parent } = isNullTest ? node.parent : node
+  const isUse = (each: SyntaxNode): boolean =>
+    each.role === 'MemberExpression.object' && chain.textOf(each) === chain.textOf(node)
+  return /^(LogicalExpression\.left|ConditionalExpression\.test)$/.test(role) && nodesWithin(parent).some(isUse)
 }
 
 /** Lists the strings that an entry of a function is compared with, such as `'Wait'` in `at.get(id) === 'Wait'`. */
@@ -75,13 +120,15 @@ class ComparisonFinder {
   constructor(
     private readonly code: UsedCode,
     private readonly variables: Variables,
+    /** Whether a value has a kind if it sometimes comes from such a variable, or only if it always does. */
+    private readonly certainty: 'sometimes' | 'always' = 'sometimes',
   ) {}
 
   /** Names the operator, method or collection that uses the identity of `node`, if one does. */
   identityTestOf(node: SyntaxNode): string | undefined {
     const other = comparandOf(node)
     if (other === undefined) return this.#functionTaking(node) ?? this.#collectionAround(node)
-    // A comparison with `undefined` or a literal is not about contents.
+    // A comparison with `undefined` is not about contents, and one with a literal is left to `findScalarTests`.
     if (other.type === 'Literal' || other.name === 'undefined') return undefined
     return this.#comparesContentsToo(node.parent) ? undefined : node.parent.operator
   }
@@ -96,7 +143,8 @@ class ComparisonFinder {
         return this.#kindOfResult(node)
       default: {
         const binding = bindingOf(node)
-        return binding && this.#following(binding, () => this.#kindGivenTo(binding))
+        const kind = binding && this.#following(binding, () => this.#kindGivenTo(binding))
+        return kind && this.certainty === 'always' && referencesTo(binding!).some(isAssignee) ? undefined : kind
       }
     }
   }
@@ -164,13 +212,16 @@ class ComparisonFinder {
     const { chain, nodes } = this.code
     const mentions = nodes.filter((node) => node.type === 'Identifier' && chain.definitionsOf(node).includes(parent))
     const passed = [parent, ...mentions].filter((each) => /\.(arguments|value)$/.test(each.role))
+    if (this.certainty === 'always' && ![parent, ...mentions].some(surelyGetsState)) return undefined
     const statesMax = calleeNameOf(chain.call) === 'everyStep' ? 2 : 1
     // What no code calls is called by Faultline, unless it is passed to a method, such as `every`.
     return index < statesMax && passed.every(mayGetState) ? 'state' : undefined
   }
 
   #kindAmong(nodes: readonly (SyntaxNode | undefined)[]): ValueKind | undefined {
-    return nodes.map((node) => this.kindOf(node)).find((kind) => kind !== undefined)
+    const kinds = nodes.map((node) => this.kindOf(node))
+    if (this.certainty === 'always' && kinds.includes(undefined)) return undefined
+    return kinds.find((kind) => kind !== undefined)
   }
 
   #following(declaration: SyntaxNode, find: () => ValueKind | undefined): ValueKind | undefined {
@@ -186,4 +237,12 @@ class ComparisonFinder {
 function mayGetState({ parent }: SyntaxNode): boolean {
   const name = keyName(parent) ?? calleeNameOf(parent)
   return parent.callee?.object === undefined ? !TAKES_NO_STATE.test(name) : TAKES_STATE.test(name)
+}
+
+/** Whether it is a predicate of a property, or is written where a machine expects an action. A user's helper may pass it anything. */
+function surelyGetsState(use: SyntaxNode): boolean {
+  if (use.role === 'CallExpression.arguments') return TAKES_STATE.test(calleeNameOf(use.parent))
+  const isDefinition = (node: SyntaxNode): boolean => /^(machine|sequence)$/.test(calleeNameOf(node))
+  const owner = closest(use, (node) => node.type === 'VariableDeclarator' || isDefinition(node))
+  return /^(Property\.value|ArrowFunctionExpression\.body)$/.test(use.role) && isDefinition(owner)
 }
