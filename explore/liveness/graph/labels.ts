@@ -57,6 +57,7 @@ export function actionFairnessLabel({ label, origin }: Pick<ActionInstance, 'lab
     kinds: [...new Set(labels.flatMap((each) => [actionNameOf(each), each, actionWords(each)]))],
     name: actionWords(label),
     isBounded: false,
+    isFault: origin?.groups.length === 0,
     isInevitable: label === START,
   }
 }

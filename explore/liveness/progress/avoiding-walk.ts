@@ -175,7 +175,7 @@ export class AvoidingWalk {
     const ranked: RankedEvent[] = []
     for (const event of events) {
       const label = steps.equivalence!.label(this.#run.last, event)
-      if (!takesFaults && steps.labels[label]!.isFault) continue
+      if (!takesFaults && steps.labels[label]!.isFault && strengthAt(label) === STRENGTH.none) continue
       const wait = (earlier.get(label) ?? 0) + 1
       this.#waits.set(label, wait)
       const { priority, isOffered } = this.#drawFor(label)
