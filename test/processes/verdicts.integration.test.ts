@@ -63,6 +63,19 @@ describe('fairness', () => {
     expect(await reportOf(ends({ waiter }))).toMatch(/^invalid/)
   })
 
+  test('is not suggested for a fault, and a stuck run says where each process is', async () => {
+    const finisher = sequence({ steps: { Finish: () => ({}) } })
+    const stuck = machine({ ...base, processes: () => ({ waiter, finisher }) })
+    const drawnUnder = async (options: object) => {
+      const suite = machineSuite(stuck, [eventually('ends', ({ at }) => at.get('waiter') === 'done', options)])
+      return drawTrace((await resultOf(suite)).traces[0]!)
+    }
+    const drawn = await drawnUnder({})
+    expect(drawn).toMatch(/in this state forever\n +(?=.*waiter is at Wait)(?=.*finisher is done)/)
+    expect(drawn).not.toContain('Crash')
+    expect(await drawnUnder({ fairness: { weak: ['waiter'] } })).toContain("fairness: 'finisher.Finish'.")
+  })
+
   test('must be stated for plain actions beside them, as the advice says', async () => {
     const mixed = machine({ ...base, actions: () => ({ Set: () => ({ n: 2 }) }), processes: () => ({ waiter }) })
     const ends = (options = {}) =>
@@ -101,6 +114,22 @@ describe('the guards', () => {
     })
     expect(await reportOf(machineSuite(bySet, [isSmall]))).toMatch(/^unknown.*compares a set by identity/)
     expect(await reportOf(machineSuite(byLocal, [isSmall]))).toMatch(/^valid/)
+  })
+
+  test('withhold a pass if a property reads a local as a step does', async () => {
+    const forgetful = machine({
+      ...base,
+      processes: () => ({
+        p: sequence({
+          locals: { seen: 0 as number | null },
+          steps: { A: ({ seen }) => seen !== null && { seen: null, n: 1 } },
+        }),
+      }),
+    })
+    const whole = machineSuite(forgetful, [always('remembers', ({ seen }) => seen !== null)])
+    const byId = machineSuite(forgetful, [always('forgets late', ({ seen, n }) => seen.get('p') !== null || n === 1)])
+    expect(await reportOf(whole)).toMatch(/^unknown: seen has a value for each key/)
+    expect(await reportOf(byId)).toMatch(/^valid/)
   })
 
   test('refuse a comparison with a label that `at` never has', async () => {

@@ -16,6 +16,7 @@ import { phrase, wrapPhrases } from '../render/wrap.js'
 import { actionWords } from './action-words.js'
 import { traceOfMachine } from './convert.js'
 import type { MachineTraceFile, MachineTraceStep } from './machine-trace.js'
+import { movesBetween } from './positions.js'
 import { foldMachineRounds } from './rounds.js'
 import { stepChanges } from './state-changes.js'
 
@@ -60,11 +61,19 @@ export function renderMachineTrace(
     ? briefOrigin(trace, new WidthLimit(width))
     : originPhrases(file, true).map((text) => phrase(text))
   const scene = { ...sceneOf(trace), noted: stepsInNotes(notes) }
-  const body = machineStepLines(scene, file.steps, width, pen, isSummary)
+  const body = [...machineStepLines(scene, file.steps, width, pen, isSummary), ...stuckLines(scene, file, width, pen)]
   const about = { target: file.machine, reasons: sentencesOf(file), notes }
   return joinedLines(
     framedLines({ ...file, ...about, above: [], body, below: [{ label: 'Found', items }], isSummary }, width, pen),
   )
+}
+
+/** The rows leave out where the processes are, which is what tells a deadlock from a run in which all are done. */
+function stuckLines(scene: Scene, { steps, lasso }: MachineTraceFile, width: number, pen: Pen): string[] {
+  if (lasso?.start !== steps.length - 1) return []
+  const gutter = new Gutter(scene, width, pen)
+  const positions = movesBetween(undefined, steps.at(-1)!.state).map((text) => phrase(text))
+  return wrapPhrases(positions, width - gutter.width, pen, { apart: 1 }).map(({ printed }) => gutter.blank + printed)
 }
 
 /** Maximum share of the line for the column of actions. A longer action has its changes below it. */

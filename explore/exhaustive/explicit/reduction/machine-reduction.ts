@@ -1,7 +1,8 @@
 /** Symmetry reduction for plain machines, and verification of the `symmetric` declaration. */
-import { canonicalText, catchModelError } from '../../../../kernel/index.js'
+import { catchModelError } from '../../../../kernel/index.js'
 import type { MachineState, MachineSystem } from '../../../../kernel/machine/index.js'
 import { ReductionError } from '../../../../kernel/system/index.js'
+import { stateChanges } from '../../../../traces/machine/index.js'
 import type { MachineCanonicalForms } from '../../../engine/machine-rows.js'
 import { pathTo } from '../../../state-space/path.js'
 import type { States } from '../../../state-space/states.js'
@@ -188,7 +189,7 @@ export class MachineReduction implements MachineCanonicalForms {
     return new ReductionError(
       'symmetry',
       `${this.system.machine.name}: ${what}`,
-      `expected it to be symmetric, as the machine declares, but with ${names} there is ${how} for ${canonicalText(this.system.jsonOf(state))}`,
+      `expected it to be symmetric, as the machine declares, but with ${names} there is ${how} for ${stateChanges(undefined, this.system.jsonOf(state))}`,
     )
   }
 }
