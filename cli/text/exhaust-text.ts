@@ -14,6 +14,7 @@ import { modelKind } from '../../kernel/index.js'
 import {
   assumptionPhrases,
   budgetsText,
+  type CheckedSetting,
   constraintQualifier,
   coveredBudgets,
   errorBudgetOf,
@@ -118,6 +119,16 @@ function searchText(
     .join('\n')
 }
 
+/** The complete searches before one that the suite requires. Their configurations need no further command. */
+function provedEarlier({ isRequired, firstSearch }: ExhaustContext): CheckedSetting[] {
+  if (!isRequired || firstSearch === undefined) return []
+  const { target, report } = firstSearch.outcome
+  // A declared search with lower budgets has covered only a part of its configuration.
+  const isWhole = report?.end === 'complete' && target.exhaustive?.faults === undefined
+  const own = isWhole ? [{ target, budgets: report.budgets, activity: report.activity }] : []
+  return [...own, ...provedEarlier(firstSearch.context)]
+}
+
 /** Without `advises`, as below a counterexample, where the next step is to fix it, only the limits of the verdicts are stated. */
 function searchExtent(outcome: ExhaustOutcome, context: ExhaustContext, style: Style, advises: boolean): Extent {
   const { faults, failingFaults, unreached, isResumable, argv } = context
@@ -128,7 +139,7 @@ function searchExtent(outcome: ExhaustOutcome, context: ExhaustContext, style: S
   if (report === undefined || isRefused(report))
     return { scope: [], assumes: [], checked, notChecked: [], next: resume ?? [] }
   const setting = { target, budgets: report.budgets, activity: report.activity }
-  const settings = advises ? findUnchecked('exhaust', [setting], faults, failingFaults) : []
+  const settings = advises ? findUnchecked('exhaust', [setting, ...provedEarlier(context)], faults, failingFaults) : []
   const passes = properties.filter(({ verdict }) => verdict === 'valid')
   const probed = passes.find(({ probedStates }) => probedStates !== undefined)?.probedStates
   const gaps = [

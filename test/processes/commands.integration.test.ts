@@ -42,3 +42,11 @@ test('a pass names the step that never ran', async () => {
   const cwd = dirname(fileWith(SOURCE, 'counter.ts'))
   expect((await quickly('exhaust counter.ts', { cwd })).stdout).toMatch(/worker\.Unused|counter\.ts:.*14/)
 })
+
+test('after the required proofs, exhaust suggests only a configuration that it has not searched', async () => {
+  const source = SOURCE.replace('racy:', 'also: { isSafe: true, other: true }, racy:')
+    .replace('safe: { isSafe: true },', '$& next: { isSafe: true, other: false },')
+    .replace(/\]\)\n$/, "], { proved: ['next', 'also'] })\n")
+  const { stdout } = await quickly('exhaust counter.ts', { cwd: dirname(fileWith(source, 'counter.ts')) })
+  expect(stdout).toMatch(/Not checked +1 other configuration\b.*--config racy/s)
+})

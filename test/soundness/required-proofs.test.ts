@@ -151,6 +151,11 @@ describe('exhaust', () => {
     const found = await exhaust(required, options)
     expect([found.verdict, reasonsOf(found).length]).toEqual(['unknown', 1])
   })
+
+  test('has no pass if a limit has stopped the default search as well', async () => {
+    const found = await exhaust(required, { states: 5, property: 'bounded' })
+    expect(found).toMatchObject({ config: 'large', verdict: 'unknown', firstSearch: { complete: false } })
+  })
 })
 
 describe('the option', () => {

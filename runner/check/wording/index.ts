@@ -15,7 +15,7 @@ export {
   searchedText,
   unprovedPasses,
 } from './searched-text.js'
-export { findUnchecked, type Unchecked } from './unchecked.js'
+export { type CheckedSetting, findUnchecked, type Unchecked } from './unchecked.js'
 export { coveredBudgets, unexercisedWarnings } from './unexercised.js'
 export { warningLines, warningsJson } from './warnings.js'
 export {
