@@ -1,4 +1,5 @@
 /** What the report of `exhaust` says if the change of a variant or an edited copy took no effect in a scope. */
+import type { CheckedSetting } from '../../runner/check/wording/index.js'
 import { commandForTarget, type NextStep } from '../../runner/check/wording/index.js'
 import type { ExhaustContext, ExhaustOutcome } from '../../runner/exhaust/index.js'
 import { configName } from '../../runner/loading/index.js'
@@ -19,6 +20,16 @@ export function secondSearchText(
     ? `In ${missed}, the base keeps the repaired property too. It is expected to violate it in ${changed}, so that scope decides the result.`
     : `In ${missed}, no step was seen to differ from the base, ${first.changeEffect!.base}. The change takes effect in ${changed}, so that scope decides the result.`
   return `${wrapped(escapeInvisible(text), style, 0).join('\n')}\n`
+}
+
+/** The complete searches before one that the suite requires. Their configurations need no further command. */
+export function provedEarlier({ isRequired, firstSearch }: ExhaustContext): CheckedSetting[] {
+  if (!isRequired || firstSearch === undefined) return []
+  const { target, report } = firstSearch.outcome
+  // A declared search with lower budgets has covered only a part of its configuration.
+  const isWhole = report?.end === 'complete' && target.exhaustive?.faults === undefined
+  const own = isWhole ? [{ target, budgets: report.budgets, activity: report.activity }] : []
+  return [...own, ...provedEarlier(firstSearch.context)]
 }
 
 /** The command that tests the change, if a place is known in which it takes effect. */

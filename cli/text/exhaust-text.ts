@@ -14,7 +14,6 @@ import { modelKind } from '../../kernel/index.js'
 import {
   assumptionPhrases,
   budgetsText,
-  type CheckedSetting,
   constraintQualifier,
   coveredBudgets,
   errorBudgetOf,
@@ -43,7 +42,7 @@ import { count, withCommas } from '../../traces/render/index.js'
 import { freeTimerGaps, unboundedTimerGaps } from './added-timers-text.js'
 import { clockStepsAfter, furtherWorkPhrases } from './after-search.js'
 import { changeLines } from './change-text.js'
-import { secondSearchText, stepsToChange } from './changed-scope-text.js'
+import { provedEarlier, secondSearchText, stepsToChange } from './changed-scope-text.js'
 import { expectedText, thrownText } from './check-text.js'
 import { CounterexamplePrinter, runsToDraw } from './counterexample-text.js'
 import { boundsFirst, type LabelledLine, neverText, wrappedLine } from './coverage-text.js'
@@ -117,16 +116,6 @@ function searchText(
   ]
     .filter((text) => text !== '')
     .join('\n')
-}
-
-/** The complete searches before one that the suite requires. Their configurations need no further command. */
-function provedEarlier({ isRequired, firstSearch }: ExhaustContext): CheckedSetting[] {
-  if (!isRequired || firstSearch === undefined) return []
-  const { target, report } = firstSearch.outcome
-  // A declared search with lower budgets has covered only a part of its configuration.
-  const isWhole = report?.end === 'complete' && target.exhaustive?.faults === undefined
-  const own = isWhole ? [{ target, budgets: report.budgets, activity: report.activity }] : []
-  return [...own, ...provedEarlier(firstSearch.context)]
 }
 
 /** Without `advises`, as below a counterexample, where the next step is to fix it, only the limits of the verdicts are stated. */
