@@ -1,6 +1,5 @@
 /** What the report of `exhaust` says if the change of a variant or an edited copy took no effect in a scope. */
-import type { CheckedSetting } from '../../runner/check/wording/index.js'
-import { commandForTarget, type NextStep } from '../../runner/check/wording/index.js'
+import { type CheckedSetting, commandForTarget, type NextStep } from '../../runner/check/wording/index.js'
 import type { ExhaustContext, ExhaustOutcome } from '../../runner/exhaust/index.js'
 import { configName } from '../../runner/loading/index.js'
 import { escapeInvisible } from '../../traces/render/index.js'
