@@ -31,6 +31,11 @@ export interface MutationContext {
   readonly seed: number
   /** The names of the suite's lemmas. */
   readonly lemmas: ReadonlySet<string>
+  /**
+   * Whether a mutant gets long trials in a configuration that a short one decided for the original. If the search of such a mutant
+   * of a machine did not finish, it has usually lost a bound, and no trial would finish.
+   */
+  readonly pursuesOutgrown: boolean
   /** The CPU limit of a mutant's job, given the time that the original's took. */
   readonly timeLimitMs: (originalMs: number) => number
 }
@@ -169,13 +174,14 @@ export class MutantCheck {
   /** Runs the long trials that fit `budget`, in the units of `estimatedCost`. */
   checkDeeply(budget: number): Promise<void> {
     return this.#guarded(async () => {
-      const { original } = this.context
+      const { original, pursuesOutgrown } = this.context
+      const isPursued = ({ trial }: ConfigBaseline): boolean => pursuesOutgrown || !isFinalTrial(trial)
       let left = budget
       // Checking a single suspected property is the cheapest way to catch the mutant. Choose the one whose witness the
       // original finds earliest, because its absence is least likely to be due to chance.
-      const [likeliest] = [...this.#suspected].sort(
-        (a, b) => (a.property.run ?? Infinity) - (b.property.run ?? Infinity),
-      )
+      const [likeliest] = this.#suspected
+        .filter(({ baseline }) => isPursued(baseline))
+        .sort((a, b) => (a.property.run ?? Infinity) - (b.property.run ?? Infinity))
       if (likeliest !== undefined) {
         const { baseline, property } = likeliest
         await this.#check(baseline, 'default', baseline.trial, [property.name], 20)
@@ -183,10 +189,11 @@ export class MutantCheck {
       for (const effort of ['deep', 'default'] as const)
         for (const baseline of this.#open) {
           if (this.#decision !== undefined) return
+          if (!isPursued(baseline)) continue
           const cost = estimatedCost(baseline, effort)
           if (cost > left || (effort === 'deep' && isCheap(baseline) && estimatedCost(baseline, 'default') <= left))
             continue
-          const reference = await original.passing(baseline.config, effort)
+          const reference = await original.passing({ config: baseline.config }, effort)
           if (reference.affectedIds.has(this.id)) {
             left -= cost
             await this.#check(baseline, effort, reference)
@@ -216,9 +223,15 @@ export class MutantCheck {
     properties?: readonly string[],
     scale = 1,
   ): Promise<void> {
-    const { config } = baseline
+    const { config, searchStates } = baseline
     this.#config = config
-    const trial = await this.trial({ config }, effort, scale * reference.cpuMs, properties, this.#byLemma !== undefined)
+    const trial = await this.trial(
+      { config, searchStates },
+      effort,
+      scale * reference.cpuMs,
+      properties,
+      this.#byLemma !== undefined,
+    )
     const violations = findViolations(trial, reference)
     this.violated.push(...violations.map(({ name }) => name))
     const ofContract = violations.find(({ name }) => !this.context.lemmas.has(name))
