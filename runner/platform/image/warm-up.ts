@@ -5,8 +5,7 @@
  */
 import { setFlagsFromString } from 'node:v8'
 
-/** Most quick checks end within their delay, too soon for the compiler to pay for itself. */
-const DELAY_MS = { quick: 20_000, usual: 5_000 }
+const DELAY_MS = 5_000
 /** The bytes of bytecode that a function executes before V8 considers optimising it. `usual` is the default of Node 20. */
 const INTERRUPT_BUDGET = { delayed: 1_000_000, usual: 67_584 }
 
@@ -22,5 +21,5 @@ export function delayOptimisation(beforeEnd: () => void): void {
     beforeEnd()
     setFlagsFromString(`--interrupt-budget=${INTERRUPT_BUDGET.usual}`)
   }
-  setTimeout(end, process.argv.includes('--quick') ? DELAY_MS.quick : DELAY_MS.usual).unref()
+  setTimeout(end, DELAY_MS).unref()
 }
