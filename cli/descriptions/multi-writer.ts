@@ -66,7 +66,7 @@ export const multiWriterDescriptions: Descriptions = {
       leader:
         'Acknowledges a write at once, stores it in `rows`, and sends it to its neighbours. `applied` counts the ' +
         'changes that it has from each leader, and `waiting` holds those whose dependencies are missing. Concurrent ' +
-        'writes are resolved by timestamp, or kept as siblings. After a restart, it can send its `log` again.',
+        'writes are resolved by timestamp, or kept as siblings. After a restart, it can send its `sentChanges` again.',
     },
     rules: {
       isLater: 'which of two revisions wins under last-write-wins',

@@ -75,4 +75,19 @@ describe('multi-leader', () => {
     const silent = variant(multiLeader, 'silent-restart', { leader: { recover: (state) => next(state) } })
     expectCaught(multiLeaderSuite, silent, 'restart', CONVERGES)
   })
+
+  test('a variant may have a log of its own, and a recovery that calls the original', () => {
+    const { variant } = vocabularyOf(multiLeader, { state: { leader: { log: '' } } })
+    const noted = variant(multiLeader, 'notes-restarts', ({ leader }) => ({
+      leader: {
+        durable: [...leader.durable, 'log'],
+        recover: (state, context) => leader.recover(state.set('log', 'restarted'), context),
+      },
+    }))
+    const config = { ...threeLeaders, ...restarts }
+    const search = searchOf(noted as AnyProtocol, [converges], { system: { config } })
+    const { end, findings } = search.run()
+    search.release()
+    expect([end, findings[0]!.length]).toEqual(['complete', undefined])
+  })
 })
