@@ -42,7 +42,7 @@ import { count, withCommas } from '../../traces/render/index.js'
 import { freeTimerGaps, unboundedTimerGaps } from './added-timers-text.js'
 import { clockStepsAfter, furtherWorkPhrases } from './after-search.js'
 import { changeLines } from './change-text.js'
-import { secondSearchText, stepsToChange } from './changed-scope-text.js'
+import { provedEarlier, secondSearchText, stepsToChange } from './changed-scope-text.js'
 import { expectedText, thrownText } from './check-text.js'
 import { CounterexamplePrinter, runsToDraw } from './counterexample-text.js'
 import { boundsFirst, type LabelledLine, neverText, wrappedLine } from './coverage-text.js'
@@ -128,7 +128,7 @@ function searchExtent(outcome: ExhaustOutcome, context: ExhaustContext, style: S
   if (report === undefined || isRefused(report))
     return { scope: [], assumes: [], checked, notChecked: [], next: resume ?? [] }
   const setting = { target, budgets: report.budgets, activity: report.activity }
-  const settings = advises ? findUnchecked('exhaust', [setting], faults, failingFaults) : []
+  const settings = advises ? findUnchecked('exhaust', [setting, ...provedEarlier(context)], faults, failingFaults) : []
   const passes = properties.filter(({ verdict }) => verdict === 'valid')
   const probed = passes.find(({ probedStates }) => probedStates !== undefined)?.probedStates
   const gaps = [

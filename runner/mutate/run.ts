@@ -1,5 +1,6 @@
 /** The implementation of `mutate` that the command line and the library share. */
 import type { Verdict } from '../../checkers/index.js'
+import { describeChange, mutatorOf } from '../../explore/analyses/mutation/index.js'
 import { createModelPool } from '../model-worker/index.js'
 import type { RunProgress } from '../options/types.js'
 import type { Stop } from '../workers/stop.js'
@@ -41,7 +42,9 @@ type Findings = Pick<
 >
 
 /** Budgets of the long trials, in the units of `estimatedCost`. Each is divided equally among the mutants that need it. */
-const BUDGET = { original: 20, survivors: 240, pastLemmas: 60, neighbours: 10 }
+const BUDGET = { original: 20, pastLemmas: 60, neighbours: 10 }
+/** Most steps of a machine are memoised and so not counted as calls, which makes the estimates of its trials too low. */
+const SURVIVORS_BUDGET = { protocol: 240, machine: 60 }
 /** The properties that no mutant has violated get one further trial per mutant, and at least this many in all. */
 const RETRIALS_MIN = 32
 /**
@@ -58,6 +61,7 @@ const STATUSES: readonly MutantStatus[] = [
   'undecided',
   'timed-out',
 ]
+const NO_MUTANTS = { protocol: 'no handler changed a state or had an effect', machine: 'no action changed a variable' }
 const NO_FINDINGS: Findings = {
   configs: [],
   mutants: [],
@@ -102,6 +106,7 @@ async function mutateSuite(
 ): Promise<Findings> {
   const { seed, quick, thorough, mutantTimeLimit } = flags
   const { acceptances } = plan
+  const { kind } = mutatorOf(plan.target.protocol)
   const each = <T, R>(phase: MutationProgress['phase'], items: readonly T[], action: (item: T) => Promise<R>) =>
     mapInOrder(items, pool.size, action, (done) => onProgress({ phase, done, total: items.length }))
 
@@ -111,14 +116,16 @@ async function mutateSuite(
   const cost = unfinished.reduce((sum, baseline) => sum + estimatedCost(baseline, 'default'), 0)
   const isWhollyChecked = thorough === true || (!quick && cost <= BUDGET.original)
   const wholeTrials = isWhollyChecked
-    ? await each('original', unfinished, ({ config }) => original.passing(config, 'default'))
+    ? await each('original', unfinished, ({ config }) => original.passing({ config }, 'default'))
     : []
   if (!quick && !isWhollyChecked) await each('original', unfinished, (baseline) => original.confirm(baseline))
 
   const timeLimitMs = (originalMs: number): number =>
     mutantTimeLimit ?? TIME_LIMIT.baseMs + TIME_LIMIT.factor * originalMs
   const lemmas = new Set(plan.target.suite.properties.filter(({ lemma }) => lemma).map(({ name }) => name))
-  const context: MutationContext = { pool, original, baselines: [...inOrder].sort(byCost), seed, lemmas, timeLimitMs }
+  const pursuesOutgrown = kind === 'protocol' || thorough === true || flags.only !== undefined
+  const baselines = [...inOrder].sort(byCost)
+  const context: MutationContext = { pool, original, baselines, seed, lemmas, pursuesOutgrown, timeLimitMs }
   // A default check may reach handlers and branches that the short trials did not.
   const trials = [...inOrder.map(({ trial }) => trial), ...wholeTrials]
   const checks = selectMutants(mutantsOf(trials), flags).map((mutant) => new MutantCheck(mutant, context))
@@ -135,7 +142,7 @@ async function mutateSuite(
   const pending = quick ? [] : checks.filter(isPending)
   const pastLemmas = quick ? [] : checks.filter((check) => check.isCaughtOnlyByLemma && check.openConfigs.length > 0)
   const shareOf = (check: MutantCheck): number =>
-    pending.includes(check) ? BUDGET.survivors / pending.length : BUDGET.pastLemmas / pastLemmas.length
+    pending.includes(check) ? SURVIVORS_BUDGET[kind] / pending.length : BUDGET.pastLemmas / pastLemmas.length
   await each('survivors', [...pending, ...pastLemmas], (check) =>
     check.checkDeeply(thorough ? Infinity : shareOf(check)),
   )
@@ -148,7 +155,8 @@ async function mutateSuite(
   )
   const mutants = described.map((mutant, i) => {
     const neighbour = neighbours[survivors.indexOf(checks[i]!)]
-    return neighbour === undefined ? mutant : { ...mutant, neighbour }
+    const change = describeChange(checks[i]!.mutant)
+    return { ...mutant, ...(change && { change }), ...(neighbour && { neighbour }) }
   })
   const violated = [...checks.flatMap((check) => check.violated), ...neighbours.flatMap((each) => each?.property ?? [])]
   const retrialsMax = thorough ? Infinity : Math.max(RETRIALS_MIN, checks.length)
@@ -159,7 +167,7 @@ async function mutateSuite(
   const isUnconfirmed = quick && trials.some(({ properties }) => !properties.every(isAsExpected))
   const reason =
     mutants.length === 0
-      ? 'there are no mutants: no handler changed a state or had an effect'
+      ? `there are no mutants: ${NO_MUTANTS[kind]}`
       : isUnconfirmed && flags.strict
         ? 'the original has properties that a quick check leaves undecided'
         : undefined
@@ -249,6 +257,7 @@ function outputOf({ target }: MutationPlan, flags: MutateFlags, findings: Findin
   const counts = STATUSES.map((status) => [status, findings.mutants.filter((each) => each.status === status).length])
   return {
     target: target.name,
+    kind: mutatorOf(target.protocol).kind,
     verdict,
     strict: flags.strict === true,
     partial: flags.only !== undefined || flags.config !== undefined,
