@@ -20,7 +20,13 @@ import {
   scenarioWarningLines,
   type VaryRun,
 } from '../runner/check/vary/index.js'
-import { failedWorldText, passText, worldFlags, worldLimitLines } from '../runner/check/wording/index.js'
+import {
+  failedWorldText,
+  passText,
+  unknownWorldTexts,
+  worldFlags,
+  worldLimitLines,
+} from '../runner/check/wording/index.js'
 import { counterexampleNotes, inheritedText } from '../runner/counterexamples/index.js'
 import { configName, expectedViolationReason, isShippedSuite, type Target } from '../runner/loading/index.js'
 import { flagOf, libraryCall, type OptionTable } from '../runner/options/index.js'
@@ -127,7 +133,7 @@ export async function assertWorld(outcome: TargetOutcome, settings: SuiteSetting
     ...diagrams,
     ...(error === undefined ? [] : [error.message]),
     failedWorldText(outcome),
-    ...outcome.properties.flatMap(({ cause, reason }) => (cause === 'unlisted' ? `Unknown: ${reason}.` : [])),
+    ...unknownWorldTexts(outcome),
     ...worldLimitLines(outcome),
     `again: ${await checkCommandOn(target, worldFlags(outcome))}`,
   ]

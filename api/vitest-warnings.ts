@@ -2,7 +2,7 @@
 import { summariseCheck, type TargetOutcome, uncountedFailuresOf } from '../runner/check/index.js'
 import { failedWorldText, programProofNotes, warningLines } from '../runner/check/wording/index.js'
 import { configName } from '../runner/loading/index.js'
-import { effectNotes, skippedDeadlinesTexts } from '../runner/summary/index.js'
+import { effectNotes, skippedDeadlinesTexts, unreachedConstantsTexts } from '../runner/summary/index.js'
 import { findTitle } from '../traces/index.js'
 import type { SuiteChecks } from './vitest-checks.js'
 
@@ -13,10 +13,12 @@ export function closingLines(checks: SuiteChecks): string[] {
     ...outcomes.flatMap(pendingTimerWarnings),
     ...effectWarnings(checks),
   ]
+  // The check of one configuration cannot tell whether another, or a world, reaches a constant.
+  const constants = unreachedConstantsTexts(checks.hasSharedCheck ? outcomes : [{ worlds: separateWorlds.worlds }])
   return [
     ...warningLines(outcomes, settings.verbose === true),
     ...programProofNotes(outcomes),
-    ...skippedDeadlinesTexts(outcomes).map((text) => `note: not checked: ${text}`),
+    ...[...skippedDeadlinesTexts(outcomes), ...constants].map((text) => `note: not checked: ${text}`),
     ...warnings.map((text) => `warning: ${text}`),
   ]
 }

@@ -269,9 +269,7 @@ export function uncheckedSettings(
   const isUnbuilt = outcomes.every(({ budgets, interrupted }) => budgets === undefined && interrupted !== undefined)
   if (target.caughtBy !== null || isUnbuilt) return []
   const settings = findUnchecked('check', outcomes.map(settingOf), context.faults, context.failingFaults?.get(target))
-  const unreached = outcomes.flatMap(({ worlds }) => worlds?.unreached ?? [])
-  const timeouts = Math.max(...outcomes.map(({ raisedBounds }) => raisedBounds?.bounds.timeout ?? 0))
-  const constants = unreachedConstantsTexts(unreached, timeouts).map((what) => ({ what }))
+  const constants = unreachedConstantsTexts(outcomes).map((what) => ({ what }))
   return [...settings, ...skippedWorlds(target, context), ...constants]
 }
 

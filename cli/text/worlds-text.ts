@@ -1,6 +1,6 @@
 /** Reports a generated world, or a configuration with raised bounds, that has not passed. */
 import type { CheckContext, TargetOutcome } from '../../runner/check/index.js'
-import { failedWorldText, worldCommand, worldLimitLines } from '../../runner/check/wording/index.js'
+import { failedWorldText, unknownWorldTexts, worldCommand, worldLimitLines } from '../../runner/check/wording/index.js'
 import { escapeInvisible } from '../../traces/render/index.js'
 import { savedLines } from './check-text.js'
 import { counterexamplesText, runsToDraw } from './counterexample-text.js'
@@ -10,13 +10,9 @@ import { wrapped } from './wrap.js'
 /** Says which world it was, how to repeat it, and how to rule it out. */
 export function failedWorldLines(outcome: TargetOutcome, style: Style): string[] {
   const paragraph = (text: string): string[] => wrapped(escapeInvisible(text), style, 0)
-  const isUnconfirmed = outcome.error === undefined && outcome.counterexamples.size === 0
-  const unknown = outcome.properties.filter(
-    ({ cause }) => cause === 'unlisted' || (isUnconfirmed && cause !== undefined),
-  )
   return [
     ...paragraph(failedWorldText(outcome)),
-    ...unknown.flatMap(({ reason }) => paragraph(`Unknown: ${reason}.`)),
+    ...unknownWorldTexts(outcome).flatMap(paragraph),
     ...savedLines(outcome),
     `To check it there: ${worldCommand(outcome)}`,
     ...worldLimitLines(outcome).map(escapeInvisible),

@@ -26,6 +26,10 @@ export const mayReadOutsideState = (system: System, property: AnyProperty): bool
 export const describeChangedAnswer = (property: AnyProperty): string =>
   `its answer for a state changed during the search, so it reads a value outside the state${locationSuffix(declarationOf(property)?.location)}; keep that value in a node's state or an observer`
 
+/** Whether this reason for `unknown` says that a failure of the property was set aside, because its answers change. */
+export const isChangedAnswer = (reason: string | undefined, property: AnyProperty): boolean =>
+  reason === describeChangedAnswer(property)
+
 /** Repeats the first call in which each property held. It outlives a search, as does what the handlers have written. */
 const firstHeldCalls = new WeakMap<AnyProperty, () => boolean>()
 

@@ -6,7 +6,7 @@ import { isCollection, isRecord } from 'immutable'
 import { getOrInsert } from '../../kernel/base/index.js'
 import { isSafety } from '../../kernel/base/property-kinds/index.js'
 import { declarationOf } from '../../kernel/guards/index.js'
-import type { AnyProtocol, Run, System } from '../../kernel/index.js'
+import { type AnyProtocol, catchModelError, type Run, type System, type SystemOptions } from '../../kernel/index.js'
 import { entryOf } from '../../kernel/system/index.js'
 import {
   findConstants,
@@ -17,6 +17,7 @@ import {
   usedByProperty,
 } from '../../kernel/user-code/source/index.js'
 import type { Suite } from '../../properties/index.js'
+import { type BatchRequest, Sampler } from '../random/sample/sampler.js'
 
 /** Every world with a long workload passes a constant up to this. */
 const SMALL_MAX = 12
@@ -68,6 +69,21 @@ export function unreachedConstants(constants: readonly SizeConstant[], runs: rea
   const items = mostItemsIn(runs[0]!.system)
   const count = Math.max(items, ...runs.map(mostCallsOfOneHandler))
   return limiting.filter(({ value, limits }) => (limits === 'collection' ? items : count) < value - 1)
+}
+
+export type MeasuredRuns = Pick<BatchRequest, 'seed' | 'count' | 'depth'>
+
+/** The same for some ordinary runs of one configuration. They are not judged, since its check has made them before. */
+export function constantsBeyondRuns(
+  constants: readonly SizeConstant[],
+  { protocol, options }: { readonly protocol: AnyProtocol; readonly options: SystemOptions },
+  request: MeasuredRuns,
+): SizeConstant[] {
+  const runs: Run[] = []
+  const keep = (run: Run): boolean => runs.push(run) > 0
+  if (unreachedConstants(constants, []).length > 0)
+    catchModelError(() => new Sampler(protocol, [], options).forEachRun({ ...request, start: 0 }, keep))
+  return unreachedConstants(constants, runs)
 }
 
 /** The size of the largest collection that any node has held. */

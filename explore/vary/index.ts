@@ -8,7 +8,7 @@ export {
   type ShrunkScenario,
 } from './check.js'
 export { diffConfig } from './config-patches.js'
-export { designConstantsOf } from './design-constants.js'
+export { constantsBeyondRuns, designConstantsOf, type MeasuredRuns } from './design-constants.js'
 export type { ShrunkWorld, WorldFailure } from './shrink-world.js'
 export { type ScenarioPins, ScenarioSpace } from './space.js'
 export { type ScenarioSummary, summariseScenarios, type VariedProperty } from './tally.js'

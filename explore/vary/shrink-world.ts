@@ -13,7 +13,7 @@ import { scalesOfRun } from './world-time.js'
 type Config = Readonly<Record<string, unknown>>
 
 /** A run that violates a property which must hold, or in which the model throws. */
-export interface WorldFailure {
+export interface WorldFailure extends Pick<FailingRun, 'symptom'> {
   /** As `--config`, `--seed` and `--path` take them. */
   readonly config: string | object
   readonly seed: number
@@ -30,12 +30,13 @@ export interface ShrunkWorld extends WorldFailure {
 export const failureIn = (
   config: string | object,
   seed: number,
-  { path, property }: NumberedFailure,
+  { path, property, symptom }: NumberedFailure,
 ): WorldFailure => ({
   config,
   seed,
   path,
   ...(property && { property: property.name }),
+  ...(symptom && { symptom }),
 })
 
 interface ShrinkContext {
@@ -158,7 +159,8 @@ class WorldShrinker {
   }
 
   #isSame<Found extends FailingRun>(found: Found | undefined): found is Found {
-    return found !== undefined && found.property?.name === this.numbered.property
+    // A property whose answers have changed fails in every world from then on.
+    return found !== undefined && found.symptom !== 'changed answer' && found.property?.name === this.numbered.property
   }
 
   #shorten({ property, run }: FailingRun, runs: WorldRuns): Run | undefined {

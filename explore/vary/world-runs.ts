@@ -12,6 +12,7 @@ import type { AnyProperty } from '../../properties/index.js'
 import { followSteps, labelsOf, settle } from '../../traces/follow/index.js'
 import { embeddedSchedules } from '../../traces/shrink/index.js'
 import { announceRun } from '../judging/coverage/index.js'
+import { isChangedAnswer } from '../judging/held-answers.js'
 import { findLikelyStall } from '../liveness/progress/index.js'
 import { CALL_WORK, workOfStep } from '../random/first/index.js'
 import { Sampler } from '../random/sample/sampler.js'
@@ -28,8 +29,13 @@ const ASSIGNMENTS_MAX = 2
 export interface FailingRun {
   /** Absent if the model threw. */
   readonly property?: AnyProperty
-  /** The steps up to the violation. Absent after an error or a stall, which following them would not show. */
+  /** The steps up to the violation. Absent after an error or a symptom, which following them would not show. */
   readonly run?: Run
+  /**
+   * Set if the run does not violate the property itself. A `stall` is the suspicion of a short probe, which a full one may clear. After a
+   * `changed answer`, the property is known to be impure, and the judge counts none of its failures.
+   */
+  readonly symptom?: 'stall' | 'changed answer'
 }
 
 export interface NumberedFailure extends FailingRun {
@@ -103,6 +109,7 @@ export class WorldRuns {
       this.made.push(run)
       const isProbeSpent = (): boolean => isSpent(run.last)
       failure = this.#violationOf(run) ?? (this.work < end ? this.#stallAfter(run, isProbeSpent) : undefined)
+      failure ??= this.#changedAnswer()
       return true
     }
     const request = { seed, start: path, count: 1, depth: this.#depth }
@@ -152,6 +159,11 @@ export class WorldRuns {
     const { judge } = this.sampler
     const waiting = this.properties.filter((each) => isQuiescenceProperty(each) && !judge.isQuiescent(run.last, each))
     const property = findLikelyStall(judge, waiting, run, isSpent)
-    return property && { property }
+    return property && { property, symptom: 'stall' }
+  }
+
+  #changedAnswer(): FailingRun | undefined {
+    const property = this.properties.find((each) => isChangedAnswer(this.sampler.judge.undecidedReasonOf(each), each))
+    return property && { property, symptom: 'changed answer' }
   }
 }

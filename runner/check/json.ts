@@ -148,6 +148,7 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
     ...(first === undefined ? {} : { counterexample: first }),
     ...(outcome.raisedBounds && { raisedBounds: raisedBoundsJson(outcome.raisedBounds, context) }),
     ...(worlds && { worlds: worldsJson(worlds, context) }),
+    ...(outcome.unreachedConstants && { unreachedConstants: outcome.unreachedConstants.map(constantText) }),
     ...(world && { world: failedWorldJson(outcome) }),
     ...(outcome.error && { error: outcome.error.message }),
     ...(target.notSampled?.length ? { notSampled: target.notSampled.map(({ name, kind }) => ({ name, kind })) } : {}),

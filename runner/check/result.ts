@@ -93,6 +93,8 @@ export interface TargetOutput {
   readonly raisedBounds?: RaisedBoundsOutput
   /** In the first configuration of a suite: the generated worlds, unless one of them failed the check. */
   readonly worlds?: WorldsOutput
+  /** There too, if no world ran: the constants that limit a size, and that a sample of runs did not reach. */
+  readonly unreachedConstants?: readonly string[]
   /** Present if this target is a generated world, or a configuration with raised bounds, that has not passed. Such targets come last. */
   readonly world?: FailedWorldOutput
   /** What a variant or an edited copy gained and cost. Absent if it has failed, or nothing was found to differ. */

@@ -1,11 +1,12 @@
 /**
  * The implementation of `check` that the command line, the library and the Vitest adapter share. It plans the check,
- * has the targets checked, adds what is only reported (the effects of a change), and
+ * has the targets checked, adds what is only reported (the effects of a change, and unreached constants), and
  * saves the traces. It prints no report: each caller follows the check through a `CheckObserver`, and presents the
  * result itself.
  */
 
 import { EffectWatch } from '../change/index.js'
+import { withUnreachedConstants } from '../constants/index.js'
 import { traceSaver } from '../counterexamples/save-traces.js'
 import type { RunProgress } from '../options/types.js'
 import type { RunSummary } from '../summary/index.js'
@@ -72,7 +73,7 @@ export function runCheck(
     const effects = new EffectWatch(pool, targets)
     const checked = await checkTargets(pool, plan, stop, onProgress, details, onEarly)
     effects.end()
-    const declared = withEffects(effects, plan, checked)
+    const declared = await withUnreachedConstants({ pool, stop }, plan, withEffects(effects, plan, checked))
     const outcomes = showsChanges ? await withChanges(pool, plan, declared, stop) : declared
     for (const outcome of outcomes) files.set(outcome, save(outcome))
     // A failure that does not count is kept out of the database of saved failures, whose replay would count.

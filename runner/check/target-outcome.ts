@@ -10,6 +10,7 @@ import type { PropertyVerdict } from '../../explore/index.js'
 import type { WorldExtent } from '../../explore/vary/index.js'
 import { type Ledger, type LedgerFact, type LedgerVerdict, missingToolOf } from '../../explore/verdicts/ledger/index.js'
 import type { Budgets } from '../../kernel/index.js'
+import type { SizeConstant } from '../../kernel/user-code/source/index.js'
 import { type AnyProperty, isLiveness } from '../../properties/index.js'
 import { ASSERTIONS_HOLD, assertionsPlaceholder, isAssertionsProperty } from '../../properties/internal.js'
 import type { Trace } from '../../traces/index.js'
@@ -66,6 +67,8 @@ export interface FailedWorld {
   readonly smallest?: Readonly<Record<string, unknown>>
   /** Set if the shipped base fails there too. */
   readonly isSharedByBase?: true
+  /** Set if the check did not show the failure again. Its properties are then `unknown`. */
+  readonly isUnconfirmed?: true
 }
 
 /** The generated worlds of a suite. */
@@ -89,6 +92,8 @@ export interface TargetOutcome extends TargetAssessment, TargetNotes, AdvisedOut
   readonly raisedBounds?: RaisedBoundsOutcome
   /** Present in the first configuration of a suite that got generated worlds. */
   readonly worlds?: WorldsOutcome
+  /** In the first configuration of a suite that got no world: the constants that limit a size, and that its runs stayed below. */
+  readonly unreachedConstants?: readonly SizeConstant[]
   /** Present if the target is a generated world, or has raised bounds. */
   readonly world?: FailedWorld
 }

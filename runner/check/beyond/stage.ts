@@ -1,13 +1,20 @@
 /** Gives the generated worlds and the raised bounds of a check their turns, as `policy.ts` orders them. */
-import type { Suite } from '../../../properties/index.js'
+import type { AnyProperty, Suite } from '../../../properties/index.js'
+import { expected } from '../../loading/targets.js'
+import { isMisjudged } from '../direct-runs.js'
 import { breaksContract, endsCheck, type Goal, hasUnexpectedViolation } from '../goal.js'
 import type { CheckPlan } from '../plan.js'
 import { configurationsBySuite, type PlannedTarget } from '../planned-targets.js'
 import type { TargetOutcome } from '../target-outcome.js'
-import type { FurtherSearch, WorldContext } from '../worlds/findings.js'
+import { type FurtherSearch, hasChangedAnswer, type WorldContext } from '../worlds/findings.js'
 import { BoundsSearch } from '../worlds/raised-search.js'
 import { WorldSearch } from '../worlds/search.js'
 import { BEYOND, type StageTurn } from './policy.js'
+
+/** Whether the property cannot pass in this configuration, and no failure of it elsewhere would be reliable. */
+const isDistrusted = (outcome: TargetOutcome, property: AnyProperty): boolean =>
+  (isMisjudged(outcome.direct, property) || hasChangedAnswer(outcome, property)) &&
+  expected(outcome.target, property) === 'holds'
 
 export class BeyondScope {
   readonly searches: readonly FurtherSearch[]
@@ -37,6 +44,7 @@ export class BeyondScope {
       const own = all.filter(({ target }) => target.suite === lead.suite && target.caughtBy === null)
       if (own.some(({ properties, error }) => error !== undefined || breaksContract(properties))) continue
       if (own.some(({ properties }) => hasUnexpectedViolation(properties))) findings.dropLemmas()
+      findings.close(findings.open.filter((property) => own.some((each) => isDistrusted(each, property))))
       await search.take(turn, own)
     }
   }

@@ -22,6 +22,7 @@ export {
   failedWorldText,
   raisedBoundsText,
   skippedWorlds,
+  unknownWorldTexts,
   worldCommand,
   worldFlags,
   worldLimitLines,

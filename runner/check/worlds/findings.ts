@@ -2,6 +2,7 @@
  * What a search beyond the named configurations has found, and which properties it still judges. Generated worlds and raised bounds
  * each have one of these, so the same rule says whose failure counts.
  */
+import { isChangedAnswer } from '../../../explore/judging/held-answers.js'
 import { ModelError } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { Target } from '../../loading/targets.js'
@@ -11,7 +12,7 @@ import type { ScopePolicy, StageTurn } from '../beyond/policy.js'
 import { isMisjudged } from '../direct-runs.js'
 import { breaksContract, hasUnexpectedViolation } from '../goal.js'
 import type { SamplingPlan } from '../sampling-plan.js'
-import type { FailedWorld, TargetOutcome } from '../target-outcome.js'
+import { type FailedWorld, type TargetOutcome, withFacts } from '../target-outcome.js'
 import { shippedBaseOf } from './shipped-base.js'
 
 export interface WorldContext extends JobRunner {
@@ -39,11 +40,32 @@ export const isUnlisted = ({ cause }: TargetOutcome['properties'][number]): bool
 
 /** A property that searches would misjudge is not searched, so its failure is neither confirmed nor refuted. */
 const hasFinding = (outcome: TargetOutcome): boolean =>
-  hasFailed(outcome) || outcome.properties.some((each) => isUnlisted(each) || isMisjudged(outcome.direct, each))
+  hasFailed(outcome) ||
+  outcome.world?.isUnconfirmed === true ||
+  outcome.properties.some((each) => isUnlisted(each) || isMisjudged(outcome.direct, each))
+
+/** Whether the property has failed in a state in which it once held. It is then `unknown`, and none of its failures counts. */
+export const hasChangedAnswer = ({ properties }: Pick<TargetOutcome, 'properties'>, property: AnyProperty): boolean =>
+  properties.some(({ name, reason }) => name === property.name && isChangedAnswer(reason, property))
+
+const NOT_REPEATED = {
+  cause: 'undecided',
+  reason:
+    'a run failed, but not when it was repeated; look for a handler or a property that reads a value outside the state',
+} as const
+
+/** A failure that was seen forbids a pass, even if it does not recur. A doubt that the check has found is the better reason. */
+function withoutPasses(checked: TargetOutcome): TargetOutcome {
+  const undoubted = checked.properties.filter(({ cause }) => cause !== 'undecided')
+  return withFacts(
+    checked,
+    ...undoubted.map(({ name }) => ({ type: 'undecided', property: name, gap: NOT_REPEATED }) as const),
+  )
+}
 
 /**
- * Has the ordinary check repeat a failure, and asks whether the shipped base has it too. Returns `undefined` if that check finds
- * nothing. `property` is absent if the model threw.
+ * Has the ordinary check repeat a failure, and asks whether the shipped base has it too. Returns `undefined` if that check shows
+ * the failure to be an expected one. `property` is absent if the model threw.
  */
 export async function confirmFailure(
   context: WorldContext,
@@ -51,15 +73,18 @@ export async function confirmFailure(
   plan: SamplingPlan,
   { property, ...origin }: Pick<FailedWorld, 'path' | 'smallest'> & { readonly property: string | undefined },
 ): Promise<TargetOutcome | undefined> {
-  const checked = await context.checkWorld(target, plan, false)
+  const repeated = await context.checkWorld(target, plan, false)
   // A stop must not turn a failure into a pass, so the check that it interrupted stands, with the verdict `unknown`.
-  if (!hasFinding(checked) && context.stop.reason() === undefined) return undefined
+  const isUnconfirmed = !hasFinding(repeated) && context.stop.reason() === undefined
+  if (isUnconfirmed && repeated.verdict === 'invalid') return undefined
+  const checked = isUnconfirmed ? withoutPasses(repeated) : repeated
   const { seed, depth } = plan
   const trace = property === undefined ? undefined : checked.counterexamples.get(property)
   const failure = { seed, depth, path: origin.path ?? 0, trace }
   const job = { type: 'baseFailure', target: wireTarget(target, plan.faults), property, failure } as const
   const base = shippedBaseOf(target.suite, property) && (await answerTo(context, job, SHRINK_GRACE))
-  return { ...checked, world: { ...origin, seed, depth, ...(base?.isSharedByBase && { isSharedByBase: true }) } }
+  const world = { ...origin, seed, depth, ...(isUnconfirmed && { isUnconfirmed }) }
+  return { ...checked, world: { ...world, ...(base?.isSharedByBase && { isSharedByBase: true }) } }
 }
 
 export class WorldFindings {

@@ -14,7 +14,7 @@ import { safetyPhases } from '../phases/index.js'
 import type { SamplingPlan } from '../sampling-plan.js'
 import { TargetCheck } from '../target-check.js'
 import type { TargetOutcome } from '../target-outcome.js'
-import { confirmFailure, isUnlisted, type WorldContext } from './findings.js'
+import { confirmFailure, hasChangedAnswer, isUnlisted, type WorldContext } from './findings.js'
 import type { RaisableBounds } from './raised-target.js'
 
 export interface RaisedEffort {
@@ -30,6 +30,8 @@ export interface RaisedFailure {
   readonly property: AnyProperty | undefined
   /** The number of the run. Absent if the search found the failure. */
   readonly path: number | undefined
+  /** Set if the property has proved impure. It then fails with any bounds, so there are no lowest ones. */
+  readonly isImpure?: true
 }
 
 export interface ProbeResult {
@@ -54,6 +56,7 @@ export class RaisedProbe {
 
   /** Leaves out a bound that the failure does not need, and then bisects the amount by which the others are raised. */
   async shrink(found: RaisedFailure, effort: RaisedEffort): Promise<RaisedFailure> {
+    if (found.isImpure) return found
     const { declared } = this.bounds
     const properties = found.property === undefined ? found.target.properties : [found.property]
     let smallest = found
@@ -61,7 +64,7 @@ export class RaisedProbe {
     const failsWith = async (names: readonly BudgetName[], more: number): Promise<boolean> => {
       const target = this.bounds.raise(this.bounds.above(names, more), properties)
       const failure = target && (await this.search(target, effort)).failure
-      if (failure === undefined || failure.property !== found.property) return false
+      if (failure === undefined || failure.isImpure || failure.property !== found.property) return false
       smallest = failure
       return true
     }
@@ -75,7 +78,7 @@ export class RaisedProbe {
     return smallest
   }
 
-  /** Checks the failure as the printed command does. Returns `undefined` if that check finds nothing. */
+  /** Checks the failure as the printed command does. Returns `undefined` if it is an expected one. */
   confirm({ target: whole, property, path }: RaisedFailure, effort: RaisedEffort): Promise<TargetOutcome | undefined> {
     const target = property === undefined ? whole : { ...whole, properties: [property] }
     const limits = path === undefined ? { runs: effort.runs, searchStates: effort.states } : { start: path }
@@ -103,6 +106,8 @@ export class RaisedProbe {
     if (property !== undefined) return { runs, failure: { target, property, path: first!.run } }
     // Higher bounds may need more timers or memory than a search allows, which says nothing about the model.
     const hasThrown = error instanceof ModelError && !(error instanceof LimitExceeded)
-    return { runs, failure: hasThrown ? { target, property, path: ledger.error?.origin?.run } : undefined }
+    if (hasThrown) return { runs, failure: { target, property, path: ledger.error?.origin?.run } }
+    const impure = target.properties.find((each) => hasChangedAnswer({ properties }, each))
+    return { runs, failure: impure && { target, property: impure, path: undefined, isImpure: true } }
   }
 }

@@ -48,6 +48,8 @@ export class WorldSearch implements FurtherSearch {
   readonly findings: WorldFindings
   readonly #checked: readonly AnyProperty[]
   #interrupted: string | undefined
+  /** The failure of the next world, which an earlier turn has left to a later one. Impure code might not show it again. */
+  #postponed: FailedJob['result'] | undefined
   #hasDiffered = false
   #next = 0
   #work = 0
@@ -74,13 +76,14 @@ export class WorldSearch implements FurtherSearch {
       if (found === undefined) break
       const { failure } = found.result
       const isLemma = findings.open.some(({ name, lemma }) => lemma && name === failure.property)
-      // The next turn finds this failure again. Until then, the rest of the first search may find one of the contract.
+      this.#postponed = found.result
+      // Until the next turn, the rest of the first search may find a failure of the contract.
       if (isLemma && turn === 'pause') break
       const doubts = isEarly(turn) ? await this.#doubtsIn(failure) : []
       if (doubts.length > 0) {
         // A misjudged property is `unknown` there, which a copy can show. Any other failure waits for the direct runs.
         if (doubts.some((each) => each.isMisjudged && each.property === failure.property))
-          await this.#confirm(failure, 'new')
+          await this.#confirm([failure], 'new')
         break
       }
       this.#accept(found.result)
@@ -124,6 +127,9 @@ export class WorldSearch implements FurtherSearch {
 
   /** Checks further worlds until one fails, or the work of the turn is spent. The one that fails is not yet accepted. */
   async #findFailure(turn: StageTurn): Promise<FailedJob | undefined> {
+    const known = this.#postponed
+    if (known && propertiesShowing(known.failure.property, this.lead.suite, this.findings.open).length > 0)
+      return { job: this.#jobAt(this.#next, turn), result: known }
     const { inPause, byFirstRound, inAll } = this.policy.limitsAt(this.plan.runs, this.configs.length)
     const limit = turn === 'pause' ? inPause : turn === 'second round' ? inAll : byFirstRound
     if (this.#work >= limit || this.#interrupted !== undefined) return undefined
@@ -147,6 +153,7 @@ export class WorldSearch implements FurtherSearch {
 
   #accept({ work, extent, comparedSteps }: WorldResult & WithComparedSteps): void {
     this.#hasDiffered ||= Boolean(comparedSteps?.differing.length)
+    this.#postponed = undefined
     this.#next++
     this.#work += work
     this.#extent = joinExtents(this.#extent, extent)
@@ -174,20 +181,23 @@ export class WorldSearch implements FurtherSearch {
   }
 
   async #examine({ job, result: { failure } }: FailedJob): Promise<void> {
+    if (failure.symptom === 'changed answer') return this.#confirm([failure])
     reportPhase({ name: `shrinking a generated world of ${this.lead.name}` })
     const shrunk = await answerTo(this.context, { type: 'shrinkWorld', ...job, failure }, SHRINK_GRACE)
-    await this.#confirm(shrunk ?? failure)
+    // Shrinking may turn a violation into a stall that a full probe clears, so the first world is kept in reserve.
+    await this.#confirm(shrunk === undefined ? [failure] : failure.symptom ? [shrunk] : [shrunk, failure])
   }
 
-  /** Has the ordinary check confirm a failure. Its property is then not judged again. */
-  async #confirm(failure: WorldFailure & Partial<ShrunkWorld>, copy?: 'new'): Promise<void> {
-    const { config, seed, path, property, smallest = config as ShrunkWorld['smallest'] } = failure
+  /** Has the ordinary check confirm the first of these forms of a failure that it can. Its property is then not judged again. */
+  async #confirm([failure, ...others]: readonly (WorldFailure & Partial<ShrunkWorld>)[], copy?: 'new'): Promise<void> {
+    const { config, seed, path, property, symptom, smallest = config as ShrunkWorld['smallest'] } = failure!
     const inWorld = this.#targetIn(config, property)
-    if (inWorld === undefined) return
-    const target = { ...withTimeOfRun(inWorld, path), ...(copy && { copy }) }
+    const target = inWorld && { ...withTimeOfRun(inWorld, path), ...(copy && { copy }) }
     const oneRun = { ...this.plan.reproduction, seed, start: path }
-    const checked = await confirmFailure(this.context, target, oneRun, { property, path, smallest })
-    if (checked === undefined) return
+    const checked = target && (await confirmFailure(this.context, target, oneRun, { property, path, smallest }))
+    const isUnconfirmed = checked?.world!.isUnconfirmed
+    if (isUnconfirmed && others.length > 0) return this.#confirm(others)
+    if (checked === undefined || (isUnconfirmed && symptom === 'stall')) return
     this.findings.close(this.#checked.filter(({ name }) => (property ?? name) === name))
     this.findings.add(checked)
   }

@@ -30,3 +30,20 @@ test('a bug of size is shown before any configuration has had a run', async () =
   const targets = (JSON.parse(stdout).targets as TargetOutput[]).map(({ runs, verdict }) => `${runs} ${verdict}`)
   expect([code, ...targets]).toEqual([1, '0 unknown', '0 unknown', '0 unknown', '1 invalid'])
 })
+
+test('a property that is impure only in an early world does not pass', async () => {
+  const collecting = `
+const countLengths = ((seen) => (length) => seen.add(length).size)(new Set())
+export const checks = suite(log, [always('has room', ({ nodes }) => countLengths(nodes.store[0].order.length) < 11)])
+`
+  const cwd = dirname(fileWith(MODEL.replace(/export const checks.*/, collecting), 'model.mts'))
+  const { code, stdout } = await quickly('check model.mts --quick --states 0 --no-database --workers 1 --json', { cwd })
+  const targets = JSON.parse(stdout).targets as TargetOutput[]
+  // The direct runs of the world use a copy, so the named configurations still see a property that holds.
+  expect([code, ...targets.map(({ verdict }) => verdict)]).toEqual([2, 'valid', 'valid', 'valid', 'unknown'])
+  expect(targets.at(-1)).toMatchObject({
+    runs: 0,
+    world: {},
+    properties: [{ reason: expect.stringContaining('its answer') }],
+  })
+})
