@@ -1,9 +1,13 @@
 /** A failure that a generated world or raised bounds saw is never dropped, and a check says which constants it stayed below. */
 import { List, Record } from 'immutable'
 import { describe, expect, test } from 'vitest'
+import { SuiteChecks } from '../../api/vitest-checks.js'
+import { closingLines } from '../../api/vitest-warnings.js'
 import type { WorldFailure, WorldResult } from '../../explore/vary/index.js'
 import { type ViewOf, vocabulary } from '../../kernel/index.js'
-import { always, suite } from '../../properties/index.js'
+import { always, type Suite, suite } from '../../properties/index.js'
+import { CHECK_OPTIONS } from '../../runner/check/index.js'
+import { withDefaults } from '../../runner/options/index.js'
 import { unreachedConstantsTexts } from '../../runner/summary/index.js'
 import { checkInProcess, type JobWatch } from '../check-in-process.js'
 
@@ -13,12 +17,12 @@ const { role, next, setTimer, complete, protocol } = vocabulary<{
   operation: { f: 'add' }
   config: { requests: number }
 }>()
-const Log = Record({ entries: List<number>(), ticks: 0 })
+const Log = Record({ items: List<number>(), ticks: 0 })
 const KEPT = 20
 
 const log = role({
   init: () => next(Log(), setTimer('tick')),
-  invoke: { add: (state, { id }) => next(state.set('entries', state.entries.push(1).takeLast(KEPT)), complete(id)) },
+  invoke: { add: (state, { id }) => next(state.set('items', state.items.push(1).takeLast(KEPT)), complete(id)) },
   timeout: { tick: (state) => next(state.set('ticks', state.ticks + 1), setTimer('tick')) },
 })
 const FIELDS = { fields: { requests: { about: 'the number of requests', least: 1 } } }
@@ -36,7 +40,7 @@ type View = ViewOf<ReturnType<typeof logging>>
 type LogState = ReturnType<typeof Log>
 
 const holds = (test: (state: LogState) => boolean) => always<View>('holds', ({ nodes }) => test(nodes.log[0]!))
-const hasOnlyOnes = () => holds(({ entries }) => entries.every((entry) => entry === 1))
+const hasOnlyOnes = () => holds(({ items }) => items.every((item) => item === 1))
 
 async function checkWith(checked: object, watch?: JobWatch) {
   const { outcomes, summary } = await checkInProcess(checked, { quick: true, runs: 20, workers: 1 }, watch)
@@ -51,7 +55,7 @@ function poisonedBy(isPoison: (state: LogState) => boolean) {
 
 describe('a property that fails from some point on, even where it held', () => {
   test.each([
-    ['a world', suite(logging(2, FIELDS), [poisonedBy(({ entries }) => entries.size > 4)]), false],
+    ['a world', suite(logging(2, FIELDS), [poisonedBy(({ items }) => items.size > 4)]), false],
     ['raised bounds', suite(logging(2), [poisonedBy(({ ticks }) => ticks > 4)]), true],
   ])('is unknown if %s showed that', async (_, checked, isRaised) => {
     const { status, outcomes, further } = await checkWith(checked, withoutDirectRuns)
@@ -104,7 +108,7 @@ describe('a failure that does not recur', () => {
   })
 
   test('after shrinking is confirmed in the world that first showed it', async () => {
-    const { status } = await checkWith(suite(logging(2, FIELDS), [holds(({ entries }) => entries.size < 5)]), {
+    const { status } = await checkWith(suite(logging(2, FIELDS), [holds(({ items }) => items.size < 5)]), {
       onAnswer: (job, answer) =>
         job.type === 'shrinkWorld' ? { ...(answer as object), config: { requests: 3 }, symptom: 'stall' } : answer,
     })
@@ -125,4 +129,11 @@ test.each([
   const { status, outcomes } = await checkWith(checked)
   expect(status).toBe('passed')
   expect(unreachedConstantsTexts(outcomes).some((text) => text.includes('KEPT = 20'))).toBe(isNamed)
+})
+
+test('Vitest notes the limit after a check of the whole suite', async () => {
+  const settings = withDefaults(CHECK_OPTIONS, { database: false, quick: true, runs: 20, workers: 1 })
+  const checks = new SuiteChecks(suite(logging(2), [hasOnlyOnes()]) as unknown as Suite, settings)
+  await checks.begin(() => true)
+  expect(closingLines(checks)).toContainEqual(expect.stringMatching(/^note: not checked: the limit KEPT = 20 /))
 })

@@ -44,7 +44,9 @@ export class BeyondScope {
       const own = all.filter(({ target }) => target.suite === lead.suite && target.caughtBy === null)
       if (own.some(({ properties, error }) => error !== undefined || breaksContract(properties))) continue
       if (own.some(({ properties }) => hasUnexpectedViolation(properties))) findings.dropLemmas()
-      findings.close(findings.open.filter((property) => own.some((each) => isDistrusted(each, property))))
+      const further = this.searches.flatMap((each) => (each.lead.suite === lead.suite && each.findings.result) || [])
+      for (const outcome of [...own, ...further])
+        findings.close(findings.open.filter((property) => isDistrusted(outcome, property)))
       await search.take(turn, own)
     }
   }
