@@ -195,7 +195,7 @@ export class WorldSearch implements FurtherSearch {
     const target = inWorld && { ...withTimeOfRun(inWorld, path), ...(copy && { copy }) }
     const oneRun = { ...this.plan.reproduction, seed, start: path }
     const checked = target && (await confirmFailure(this.context, target, oneRun, { property, path, smallest }))
-    const isUnconfirmed = checked?.world!.isUnconfirmed
+    const isUnconfirmed = checked?.world?.isUnconfirmed
     if (isUnconfirmed && others.length > 0) return this.#confirm(others)
     if (checked === undefined || (isUnconfirmed && symptom === 'stall')) return
     this.findings.close(this.#checked.filter(({ name }) => (property ?? name) === name))
