@@ -5,7 +5,8 @@
  */
 import { setFlagsFromString } from 'node:v8'
 
-const DELAY_MS = 5_000
+/** Most quick checks end within their delay, too soon for the compiler to pay for itself. */
+const DELAY_MS = { quick: 20_000, usual: 5_000 }
 /** The bytes of bytecode that a function executes before V8 considers optimising it. `usual` is the default of Node 20. */
 const INTERRUPT_BUDGET = { delayed: 1_000_000, usual: 67_584 }
 
@@ -21,5 +22,5 @@ export function delayOptimisation(beforeEnd: () => void): void {
     beforeEnd()
     setFlagsFromString(`--interrupt-budget=${INTERRUPT_BUDGET.usual}`)
   }
-  setTimeout(end, DELAY_MS).unref()
+  setTimeout(end, process.argv.includes('--quick') ? DELAY_MS.quick : DELAY_MS.usual).unref()
 }
