@@ -1,4 +1,5 @@
 /** Generated scenarios: fast-check varies the configuration, the workload and the fault budgets of a suite. */
+export { isChangedAnswer } from '../judging/held-answers.js'
 export {
   hasFailed,
   isUnexpected,

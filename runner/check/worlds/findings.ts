@@ -2,7 +2,7 @@
  * What a search beyond the named configurations has found, and which properties it still judges. Generated worlds and raised bounds
  * each have one of these, so the same rule says whose failure counts.
  */
-import { isChangedAnswer } from '../../../explore/index.js'
+import { isChangedAnswer } from '../../../explore/vary/index.js'
 import { ModelError } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { Target } from '../../loading/targets.js'
