@@ -1,4 +1,5 @@
 /** Generated scenarios: fast-check varies the configuration, the workload and the fault budgets of a suite. */
+export { isChangedAnswer } from '../judging/held-answers.js'
 export {
   hasFailed,
   isUnexpected,
@@ -8,7 +9,7 @@ export {
   type ShrunkScenario,
 } from './check.js'
 export { diffConfig } from './config-patches.js'
-export { designConstantsOf } from './design-constants.js'
+export { constantsBeyondRuns, designConstantsOf, type MeasuredRuns } from './design-constants.js'
 export type { ShrunkWorld, WorldFailure } from './shrink-world.js'
 export { type ScenarioPins, ScenarioSpace } from './space.js'
 export { type ScenarioSummary, summariseScenarios, type VariedProperty } from './tally.js'
