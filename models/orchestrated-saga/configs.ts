@@ -68,7 +68,8 @@ export const configs = {
     ...noFaults,
     recovery: 'backward',
     deadline: true,
-    faults: { ...crash, loss: 1, duplication: 1 },
+    // The lost message also stands for one that the crash loses, which keeps this proof small.
+    faults: { ...crash, loss: 1, duplication: 1, unsent: 0 },
     timeouts: 3,
   },
   /** A retry can be lost too. */

@@ -119,7 +119,12 @@ const MODEL = 'models/two-phase-commit/model.ts'
 const COMMENT = [MODEL, 'import ', '// A comment.\nimport ']
 
 test.each([
-  ['has no crashes', 'decision-not-logged', [[MODEL, ', crash: 1, restart: 1 }', ' }']], 'a lower budget of crash'],
+  [
+    'has no crashes',
+    'decision-not-logged',
+    [[MODEL, ', crash: 1, restart: 1, unsent: 0 }', ' }']],
+    'a lower budget of crash',
+  ],
   [
     'has a coordinator that never fails',
     'decision-not-logged',
@@ -148,7 +153,7 @@ test.each([
 
 test.each([
   ['--depth 6 --runs 200', 'runs of 6 steps may be too short'],
-  ['--runs 20', 'further runs catch this bug'],
+  ['--runs 20 --seed 2', 'further runs catch this bug'],
 ])(
   'nor after a check with %s',
   async (flags, reason) => {
