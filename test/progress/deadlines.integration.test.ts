@@ -96,9 +96,9 @@ describe('a lease that is freed', () => {
     expect((await exhaust(subject, { workers: 1 })).properties[0]!.reason).toContain('raise the horizon')
   })
 
-  test('does not prolong a quick check if no run could judge it', async () => {
+  test('does not prolong a quick check if only the search past deadlines can judge it', async () => {
     const { targets } = await check(lease('timer', { ticks: YEAR_MS }), { quick: true, depth: 20 })
-    expect(targets[0]).toMatchObject({ runs: 100, properties: [{ verdict: 'unknown', cause: 'vacuous' }] })
+    expect(targets[0]).toMatchObject({ runs: 100, properties: [{ verdict: 'valid' }] })
   })
 })
 

@@ -74,9 +74,9 @@ export const FAMILIES: readonly Family[] = [
     config: 'one-writer-clock-back',
     property: 'no acknowledged write is lost silently',
     // A leader sends its changes in the opposite order.
-    correct: [['leader.filter((id) => id !== self)', '$&.reverse()']],
+    correct: [['leader.filter((id) => id !== self && id !== origin)', '$&.reverse()']],
     // A leader keeps its second write to itself.
-    buggy: [['sends: receivers(true, context)', 'sends: (number === 2 ? [] : receivers(true, context))']],
+    buggy: [['return replicate(taken,', 'return number === 2 ? { taken, sends: [] } : replicate(taken,']],
     renames: {
       role: [/(?<![-/])\bleader(?=\d|\b)/g, 'region'],
       operation: [/(?<=')write(?=')|\bwrite(?=: \(state|: \{ key)/g, 'put'],
