@@ -247,8 +247,8 @@ describe('two-phase commit', () => {
     expect(trace.why[1]).toBe('participant1 and participant2 voted yes and can neither commit nor abort alone.')
     expect(flawAt(3)).toBe('the state after step 4 is not the one after step 3')
     expect(judged(...target).report).toMatchObject({
-      distinct: 2_577,
-      findings: [{ nonVacuousStates: 986, cut: 565, length: 4 }],
+      distinct: 2_873,
+      findings: [{ nonVacuousStates: 1_100, cut: 581, length: 4 }],
     })
   })
 
