@@ -111,7 +111,7 @@ it('falls back to runs with no more faults and timeouts, and the trace records t
 /** Planted bugs with two seeds that shrink to different scenarios without a search. */
 const farApart = [
   ['quorum-store', 'last-arrival-wins', 1, 3],
-  ['raft', 'log-in-memory', 8, 9],
+  ['raft', 'log-in-memory', 9, 10],
   ['raft', 'erases-on-stale-append', 1, 2],
 ] as const
 

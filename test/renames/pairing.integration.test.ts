@@ -70,8 +70,12 @@ describe('a property', () => {
   })
 
   test('that is renamed and has a new reason passes only if the base shares its violations', async () => {
-    const reworded: Edit = ['so it never learns of the failure', 'and so waits forever']
-    const { codes, reports } = await checkBoth(saga, [renamed, reworded], { property: 'no order hangs' })
+    // Either of its two reasons would identify it.
+    const reworded: Edit[] = [
+      ['so it never learns of the failure', 'and so waits forever'],
+      ['without an outbox nothing publishes the event', 'the event is lost'],
+    ]
+    const { codes, reports } = await checkBoth(saga, [renamed, ...reworded], { property: 'no order hangs' })
     expect(codes).toEqual([0, 2])
     expect(reports[1]).toContain("whether the shipped property 'no order is stuck' was renamed to this one")
   })
