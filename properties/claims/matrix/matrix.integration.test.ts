@@ -31,7 +31,8 @@ test('every check exists, and has the faults of its column and no others', async
         const { target } = (await modelPlan(check, 1)).plan
         expect(target.properties).toHaveLength(1)
         const { budgets, nodes } = new System(target.protocol, { config: target.config, faults: check.faults! }).cluster
-        const { timeout: _, giveUp: __, clock, ...faults } = budgetsJson(budgets)
+        // `unsent` is part of a crash, wherever the model does not assume durable sends.
+        const { timeout: _, giveUp: __, unsent: ___, clock, ...faults } = budgetsJson(budgets)
         const column = COLUMN_FAULTS[question]
         const where = `${row.system.name}: ${row.setting}, ${question}`
         expect(clock, where).toBe(planned.cell.hasClockError && 1)

@@ -1,4 +1,4 @@
 import { describeSuite } from '../../../test/sampling.js'
 import { commitVisibilitySuite } from './suite.js'
 
-describeSuite(commitVisibilitySuite, 200)
+describeSuite(commitVisibilitySuite, 600)
