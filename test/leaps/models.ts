@@ -45,7 +45,7 @@ export type LeaseView = ViewOf<ReturnType<typeof leaseServer>>
 
 const untilOf = ({ nodes }: LeaseView): number => nodes.server[0]!.until
 
-/** The specification has the usual action `Tick`. With `stallsBefore`, that is disabled at one tick of a lease: so long before its end. */
+/** The specification has the usual action `Tick`. `stallsBefore` disables it that many ticks before a lease ends. */
 export function refinesTickingLease(ttl = TTL, stallsBefore = Number.NaN) {
   const { machine } = variables(() => ({ now: anyValue<number>(), until: anyValue<number>() }))
   const specification = machine({

@@ -23,7 +23,7 @@ export interface FairnessLabel {
   readonly name: string
   /** Whether the step is limited by a search bound rather than by a fault budget. */
   readonly isBounded: boolean
-  /** Set for a fault, for which reports never suggest fairness. Only that of a process can be made fair, by its name. */
+  /** Reports never suggest making a fault fair. A property can do so only for a process's fault, by naming it. */
   readonly isFault?: boolean
   /** Set if it is fair under every assumption. */
   readonly isInevitable?: boolean

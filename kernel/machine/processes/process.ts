@@ -45,7 +45,7 @@ export class FlatProcess {
   /** False for a single process, whose actions have no parameter. */
   readonly hasParameter: boolean
   readonly steps: Instruction[] = []
-  /** That of each step, and then `done`. */
+  /** The position of each step, followed by that of a finished process. */
   readonly positions: readonly ProcessPosition[]
   /** The outermost labels, including those of empty blocks. */
   readonly labels: readonly string[]

@@ -100,7 +100,7 @@ export const applyActionMutant = (machine: AnyMachine, mutant: ActionMutant): An
     return site === mutant.site ? mutated(step, mutant) : step
   })
 
-/** Merges the mutants of several trials, sorts them by id, and omits those that others make needless. */
+/** Merges the mutants of several trials, sorted by id. Omits any that repeats another, or does not apply to its step. */
 export function distinctActionMutants(mutants: readonly ActionMutant[]): ActionMutant[] {
   const byId = new Map<string, ActionMutant>()
   for (const mutant of mutants) {
