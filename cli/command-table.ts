@@ -24,7 +24,7 @@ const MODEL_COMMANDS = [
   defineCommand({
     usage: 'init [dir]',
     summary: 'create a project with a model and its test, or add a check of a web service with --service',
-    see: 'start/tutorial.md',
+    see: 'guide/tutorial.md',
     options: INIT_OPTIONS,
     run: async ([folder], flags) => (await import('./commands/init.js')).init(folder, flags),
   }),
@@ -42,7 +42,7 @@ const MODEL_COMMANDS = [
   defineCommand({
     usage: 'check [target...]',
     summary: 'check models with random runs and bounded searches',
-    see: 'start/checking-a-model.md',
+    see: 'guide/running-checks.md',
     options: CHECK_OPTIONS,
     modes: CHECK_MODES,
     common: ['quick', 'expected', 'config', 'property', 'runs', 'timeLimit', 'html'],
@@ -61,7 +61,7 @@ const MODEL_COMMANDS = [
   defineCommand({
     usage: 'exhaust <target>',
     summary: 'visit every reachable state of one configuration',
-    see: 'searching/exhaustive.md',
+    see: 'guide/getting-a-proof.md',
     options: EXHAUST_OPTIONS,
     modes: EXHAUST_MODES,
     rare: ['modelFile'],
@@ -76,7 +76,7 @@ const MODEL_COMMANDS = [
   defineCommand({
     usage: 'mutate <target>',
     summary: 'find changes to a model that its properties do not notice',
-    see: 'searching/mutation.md',
+    see: 'topics/mutation.md',
     options: MUTATE_OPTIONS,
     rare: ['modelFile'],
     examples: { 'model.ts': 'the mutants that survive your suite, grouped by what ends differently' },
@@ -89,7 +89,7 @@ const MODEL_COMMANDS = [
   defineCommand({
     usage: 'explore <target>',
     summary: 'step through a protocol, or continue a trace, in a local page',
-    see: 'results/viewer.md#the-explorer',
+    see: 'topics/viewer.md#the-explorer',
     options: EXPLORE_OPTIONS,
     rare: ['modelFile'],
     notes: [
@@ -109,7 +109,7 @@ const TRACE_COMMANDS = [
   defineCommand({
     usage: 'show <trace>',
     summary: 'draw a trace, write it as a page, or export it',
-    see: 'results/exports.md',
+    see: 'topics/viewer.md',
     options: SHOW_OPTIONS,
     modes: SHOW_MODES,
     notes: [
@@ -121,7 +121,7 @@ const TRACE_COMMANDS = [
   defineCommand({
     usage: 'replay <trace>',
     summary: 'replay a trace against the current model',
-    see: 'results/counterexamples.md#replaying',
+    see: 'guide/counterexamples.md#replaying',
     options: REPLAY_OPTIONS,
     modes: REPLAY_MODES,
     run: async ([file], flags) => (await import('./commands/replay.js')).replayCommand(file, flags),
@@ -129,7 +129,7 @@ const TRACE_COMMANDS = [
   defineCommand({
     usage: 'explain <trace>',
     summary: "rank the lines of a model's source to look at for a counterexample",
-    see: 'results/causes.md#lines-to-look-at',
+    see: 'guide/counterexamples.md#lines-to-look-at',
     options: EXPLAIN_OPTIONS,
     notes: ['Exit code: 0 lines were ranked, 2 none could be, 254 bad input.'],
     run: async ([file], flags) => (await import('./commands/explain.js')).explainCommand(file, flags),
@@ -137,7 +137,7 @@ const TRACE_COMMANDS = [
   defineCommand({
     usage: 'shrink <trace>',
     summary: 'search for a shorter trace that violates the same property',
-    see: 'results/counterexamples.md',
+    see: 'guide/counterexamples.md',
     options: SHRINK_OPTIONS,
     run: async ([file], flags) => (await import('./commands/shrink.js')).shrinkCommand(file, flags),
   }),
@@ -202,7 +202,7 @@ const SYSTEM_COMMANDS = [
   defineCommand({
     usage: 'systems [name]',
     summary: 'compare consistency, availability, durability and latency',
-    see: 'real-systems/system-matrix.md',
+    see: 'real-systems/claims.md',
     options: SYSTEMS_OPTIONS,
     examples: { cassandra: 'one system, with the trace behind each "no"' },
     notes: [`${EXIT_BY_EXPECTATION} Many cells are expected to be "no".`],
@@ -217,7 +217,7 @@ const SCALING_COMMANDS = [
   defineCommand({
     usage: 'merge <path...>',
     summary: 'combine the results of --shard into one report',
-    see: 'searching/scaling-out.md',
+    see: 'topics/scaling-out.md',
     options: MERGE_OPTIONS,
     notes: [
       'Each path is a file with the --json output of check --shard or history --shard, or a folder with such .json files at any depth. Merging a check loads the model, and executes any search whose result no shard has.',
@@ -229,7 +229,7 @@ const SCALING_COMMANDS = [
   defineCommand({
     usage: 'spark check [target...]',
     summary: 'divide a check into shards, run them on Spark, and merge them',
-    see: 'searching/spark.md',
+    see: 'topics/scaling-out.md',
     options: SPARK_CHECK_OPTIONS,
     modes: CHECK_MODES,
     run: async (words, flags) => (await import('./commands/spark-check.js')).sparkCheckCommand(words, flags),
@@ -237,14 +237,14 @@ const SCALING_COMMANDS = [
   defineCommand({
     usage: 'spark history <path...>',
     summary: 'check one history in Parquet or JSON Lines, key by key',
-    see: 'searching/spark.md',
+    see: 'topics/scaling-out.md',
     options: SPARK_HISTORY_OPTIONS,
     run: async (paths, flags) => (await import('./commands/spark-history.js')).sparkHistoryCommand(paths, flags),
   }),
   defineCommand({
     usage: 'worker',
     summary: 'answer one JSON job per line of standard input',
-    see: 'searching/spark.md#the-worker',
+    see: 'topics/scaling-out.md#the-worker',
     options: {},
     isRare: true,
     notes: [

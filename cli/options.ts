@@ -18,7 +18,7 @@ export const INIT_OPTIONS = {
   }),
   postgres: flagOnly(boolean, 'start from code that runs against a real PostgreSQL', {
     conflicts: { from: true, service: true },
-    see: 'real-code/postgresql.md',
+    see: 'real-code/databases.md',
   }),
   async: flagOnly(boolean, 'start from async TypeScript that runs in a simulation', {
     conflicts: { postgres: true, from: true, service: true },
@@ -26,7 +26,7 @@ export const INIT_OPTIONS = {
   }),
   from: flagOnly(textAs('protocol'), 'start from a copy of a built-in protocol and its suite, such as raft', {
     conflicts: { service: true },
-    see: 'modelling/variants.md#copying-the-sources',
+    see: 'guide/variants.md#copying-the-sources',
   }),
 }
 
@@ -40,7 +40,7 @@ export const LIST_OPTIONS = {
 export const SHOW_OPTIONS = {
   html: flagOnly(outputFile('page'), 'write one HTML page instead'),
   ...inGroup('Options', SOURCE_OPTION),
-  export: flagOnly(textAs('format'), `write it as ${exportNames.join(', ')}`, { see: 'results/exports.md' }),
+  export: flagOnly(textAs('format'), `write it as ${exportNames.join(', ')}`, { see: 'topics/viewer.md' }),
   out: flagOnly(outputFile('export'), 'the file of the export', { defaultText: 'standard output' }),
 }
 

@@ -1,5 +1,5 @@
 /**
- * Raft in one file: election, replication, commit and recovery. The guide is docs/start/raft.md.
+ * Raft in one file: election, replication, commit and recovery. The guide is docs/examples/raft.md.
  *
  * Source: Ongaro and Ousterhout, "In Search of an Understandable Consensus Algorithm" (extended version, 2014). The names
  * are those of its figure 2, and log indexes start at 1. Left out: periodic heartbeats, replies to requests of earlier
@@ -130,7 +130,7 @@ const server = role({
       return next(leader, replicate(leader, from))
     },
   },
-  // This only makes exhaustive searches smaller: see docs/searching/reductions.md.
+  // This only makes exhaustive searches smaller: see docs/guide/getting-a-proof.md.
   obsolete: (state, { type, term }) => term < state.currentTerm || (term === state.currentTerm && isDone(state, type)),
 })
 

@@ -15,7 +15,7 @@ test('the pages are up to date', async () => {
 })
 
 test('the first page links to all others', () => {
-  const page = read('docs/reference/api-reference.md')
+  const page = read('docs/reference/library.md')
   expect(names.filter((name) => !page.includes(`](api/${name})`))).toEqual([])
 })
 

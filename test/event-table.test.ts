@@ -24,7 +24,7 @@ test.each([
 
 test('the public types and the manual have every fault', () => {
   expectTypeOf<keyof Faults | keyof Bounds>().toEqualTypeOf<BudgetName>()
-  const manual = readFileSync(new URL('../docs/modelling/protocols.md', import.meta.url), 'utf8')
+  const manual = readFileSync(new URL('../docs/guide/protocols.md', import.meta.url), 'utf8')
   const section = manual.split('\n## ').find((text) => text.startsWith('Faults\n'))!
   expect(BUDGETS.filter((name) => !isBound(name) && !section.includes(`\n| \`${name}\` |`))).toEqual([])
 })

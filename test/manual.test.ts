@@ -42,13 +42,15 @@ function linksOf(page: string) {
 }
 
 test('every link points to an existing file and heading', () => {
-  expect(pages).toContain('docs/start/tutorial.md')
+  expect(pages).toContain('docs/guide/tutorial.md')
   const links = pages.flatMap((page) => linksOf(page).map((link) => ({ page, ...link })))
   expect(links.filter(({ path, anchor }) => !leadsSomewhere(path, anchor))).toEqual([])
 })
 
 test('every page that a message, comment or template names exists', () => {
-  const broken = files.flatMap((file) =>
+  // The list of breaks names the pages of the latest release.
+  const present = files.filter((file) => file !== 'test/compatibility/breaks.ts')
+  const broken = present.flatMap((file) =>
     read(file)
       .split('\n')
       // Such a line cites the documentation of another project.
@@ -87,7 +89,7 @@ test('the index lists every page of the manual', () => {
 })
 
 test('the table of shipped protocols names each protocol of the catalogue once', () => {
-  const [table] = /^\| topic \|.*(?:\n.+)*/m.exec(read('docs/start/shipped-protocols.md'))!
+  const [table] = /^\| topic \|.*(?:\n.+)*/m.exec(read('docs/guide/shipped-protocols.md'))!
   const listed = [...table.matchAll(/`([^`]+)`/g)].map(([, name]) => name)
   // test/readme.test.ts compares the generated page with the catalogue.
   const shipped = [...read('models/README.md').matchAll(/^\| \[`([^`]+)`\]\(#/gm)].map(([, name]) => name)

@@ -35,7 +35,7 @@ test('the protocols, variants and configurations that the README names exist', (
 
 /** The rows of a table of bugs, with links relative to the repository. */
 const bugsIn = (page: string): string[] => page.replaceAll('](../../', '](').match(/^\| \[.*?\]\(test\/.*/gm) ?? []
-const bugs = bugsIn(read('docs/start/bugs-found.md'))
+const bugs = bugsIn(read('docs/examples/bugs-found.md'))
 
 test('each bug found links to a test of that software', () => {
   expect(bugs.length).toBeGreaterThan(5)

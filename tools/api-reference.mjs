@@ -18,7 +18,7 @@ const OPAQUE_TYPES = new Set(
 /** These are written as computed types, but describe values that users read. */
 const COMPUTED_DATA_TYPES = new Set(['Observation'])
 const NOTE =
-  'Part of the [API reference](../api-reference.md), which starts with the core names. `npm run docs` generates this page.'
+  'Part of the [API reference](../library.md), which starts with the core names. `npm run docs` generates this page.'
 
 const root = fileURLToPath(new URL('..', import.meta.url))
 const dist = join(root, 'dist')

@@ -1,4 +1,4 @@
-// Prints docs/searching/how-check-searches.md, with its table of budgets generated from runner/check/budgets.ts.
+// Prints docs/guide/searching-further.md, with its table of budgets generated from runner/check/budgets.ts.
 import { readFileSync } from 'node:fs'
 import { transformSync } from 'esbuild'
 
@@ -11,8 +11,8 @@ const rows = Object.values(PHASE_BUDGETS).map(({ phase, unit, flag, isFixed, ...
   const numbers = [budgets.quick, budgets.default, budgets.default * (isFixed ? 1 : THOROUGH_FACTOR), budgets.catalogue]
   return `| ${[phase, unit, ...numbers.map((number) => number.toLocaleString('en')), flag ? `\`--${flag}\`` : ''].join(' | ')} |`
 })
-const page = read('docs/searching/how-check-searches.md')
+const page = read('docs/guide/searching-further.md')
 const start = page.indexOf(HEADING)
-if (start < 0) throw new Error('expected the table of budgets in docs/searching/how-check-searches.md')
+if (start < 0) throw new Error('expected the table of budgets in docs/guide/searching-further.md')
 const table = [HEADING, '|---|---|--:|--:|--:|--:|---|', ...rows].join('\n')
 process.stdout.write(page.slice(0, start) + table + page.slice(page.indexOf('\n\n', start)))

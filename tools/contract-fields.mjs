@@ -1,4 +1,4 @@
-// Prints docs/modelling/contracts.md, with its table of fields generated from test/contract-fields.ts.
+// Prints docs/guide/contracts.md, with its table of fields generated from test/contract-fields.ts.
 import { readFileSync } from 'node:fs'
 import { transformSync } from 'esbuild'
 
@@ -6,7 +6,7 @@ const read = (path) => readFileSync(new URL(`../${path}`, import.meta.url), 'utf
 const { code } = transformSync(read('test/contract-fields.ts'), { loader: 'ts' })
 const { TABLE_HEADING, contractFieldsTable } = await import(`data:text/javascript,${encodeURIComponent(code)}`)
 
-const page = read('docs/modelling/contracts.md')
+const page = read('docs/guide/contracts.md')
 const start = page.indexOf(TABLE_HEADING)
-if (start < 0) throw new Error('expected the table of fields in docs/modelling/contracts.md')
+if (start < 0) throw new Error('expected the table of fields in docs/guide/contracts.md')
 process.stdout.write(page.slice(0, start) + contractFieldsTable() + page.slice(page.indexOf('\n\n', start)))

@@ -24,8 +24,8 @@ const names =
 /** Returns the page's path, followed by the script that prints the page and its arguments. */
 function generatorOf(name) {
   if (name === 'command-line') return ['docs/reference/command-line.md', 'tools/command-line.mjs']
-  if (name === 'budgets') return ['docs/searching/how-check-searches.md', 'tools/budgets.mjs']
-  if (name === 'contracts') return ['docs/modelling/contracts.md', 'tools/contract-fields.mjs']
+  if (name === 'budgets') return ['docs/guide/searching-further.md', 'tools/budgets.mjs']
+  if (name === 'contracts') return ['docs/guide/contracts.md', 'tools/contract-fields.mjs']
   if (name === 'models') return ['models/README.md', 'dist/cli/main.js', 'list', '--markdown']
   return [`docs/real-systems/systems/${name}.md`, 'dist/cli/main.js', 'audit', name, '--markdown']
 }

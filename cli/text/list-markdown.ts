@@ -41,7 +41,7 @@ export function listMarkdown(suites: readonly Suite[]): string {
       'those that `npx faultline exhaust <protocol> --config <name>` visits: all of them, or all up to the first violation.\n' +
       'Proved means that every safety property that is expected to hold does so in all states; add `--all` to continue after an expected violation,\n' +
       'and `--search symbolic` where it says so. Sampled means that no proof is on record.\n' +
-      'A [lemma](../docs/modelling/contracts.md) is a fact about internals, which a variant may waive. The other properties are the contract.\n' +
+      'A [lemma](../docs/guide/contracts.md) is a fact about internals, which a variant may waive. The other properties are the contract.\n' +
       'Levels are those of `docs/real-systems/isolation.md`. A property that is not refuted may hold only for the workload of that configuration.',
     ...[...families, ...others].map(section),
   ].join('\n\n')}\n`
@@ -88,7 +88,7 @@ function section(suite: Suite): string {
       [
         ...[...listedSettings(suite.protocol)].map(([config, settings]) => configRow(suite, config, settings)),
         ...smaller.map((one) => [
-          `${code(one.name)}: ${code(one.config)}, ${one.large ? 'a [long proof](../docs/searching/proofs.md)' : 'smaller'}`,
+          `${code(one.name)}: ${code(one.config)}, ${one.large ? 'a [long proof](../docs/examples/raft.md)' : 'smaller'}`,
           settingsOf(suite, one),
           boundsOf(suite, one),
           '',
@@ -110,7 +110,7 @@ function introduction(suite: Suite): string[] {
     entries.length === 0 ? [] : [lead, entries.map(([name, text]) => `- ${code(name)}: ${text}`).join('\n')]
   return [
     ...list('Roles:', Object.entries(roles)),
-    ...list('Named rules, which a [variant](../docs/modelling/variants.md) can replace:', Object.entries(rules)),
+    ...list('Named rules, which a [variant](../docs/guide/variants.md) can replace:', Object.entries(rules)),
     ...list(
       'What can go wrong, by configuration:',
       configAnomalies(suite).map(({ config, cause }) => [config!, cause]),

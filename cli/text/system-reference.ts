@@ -139,7 +139,7 @@ function describeModels(audited: readonly AuditedPromise[]): string {
   const list = (names: readonly string[]): string => [...new Set(names)].map(code).join(', ')
   return [
     ...(models.length === 0 ? [] : [`Models: ${list(models)}.`]),
-    ...(assumed.length === 0 ? [] : [`Assumed [reductions](../../searching/reductions.md): ${list(assumed)}.`]),
+    ...(assumed.length === 0 ? [] : [`Assumed [reductions](../../guide/getting-a-proof.md): ${list(assumed)}.`]),
   ].join(' ')
 }
 

@@ -1,4 +1,4 @@
-/** Three workers add 1 to a counter by compare-and-set, written as roles. See docs/modelling/notations.md. */
+/** Three workers add 1 to a counter by compare-and-set, written as roles. See docs/guide/protocols.md. */
 import { finallyHolds, suite, vocabulary } from 'faultline'
 import { Record } from 'immutable'
 

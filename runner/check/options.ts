@@ -41,7 +41,7 @@ export const SAMPLING_OPTIONS = inGroup('Effort', {
    */
   runs: option(integer(1, 1e9), 'random runs per configuration', {
     defaultText: 'up to 10,000',
-    see: 'searching/how-check-searches.md#rounds',
+    see: 'guide/searching-further.md#rounds',
   }),
   ...SEED_OPTION,
   depth: option(integer(1, 1e6), 'maximum steps per run', { defaultText: '200, or more for a long workload' }),
@@ -60,14 +60,14 @@ export const SAMPLING_OPTIONS = inGroup('Effort', {
    */
   guided: option(integer(0, 1e12), 'steps of coverage-guided search; 0 skips it', {
     defaultText: '30 per run, shared by the configurations',
-    see: 'searching/guided.md',
+    see: 'guide/searching-further.md',
   }),
   /** The only strategy of guided search: `phases`, `bursts` or `conflicts`. Default: all take turns, or `phases` if `guided` is below its default. */
   strategy: option(
     oneOf<GuidedStrategyName>(['phases', 'bursts', 'conflicts']),
     'use only this strategy of guided search: phases, bursts or conflicts',
     {
-      see: 'searching/guided.md#strategies',
+      see: 'guide/searching-further.md#strategies',
     },
   ),
   /** How the next event is chosen: `uniform`, `pct2`, `pct3`, `pos`, `swarm`, `late`, `delays` or `portfolio` (the default). */
@@ -84,12 +84,12 @@ export const CHECK_OPTIONS = {
     /** End a configuration after 100 runs, 2,000 states and 2,000 guided steps, unless its result would be `unknown`. */
     quick: option(boolean, 'for the edit loop: little work, unless the result would be unknown', {
       conflicts: { thorough: true, fuzz: true },
-      see: 'searching/how-check-searches.md#a-quick-check',
+      see: 'guide/searching-further.md#a-quick-check',
     }),
     thorough: option(boolean, 'ten times the runs, states and guided steps'),
     /** Continue guided search for this long in total, or until it finds a failure. */
     fuzz: option(duration, 'continue guided search for this long, such as 10m, and show coverage growth', {
-      see: 'searching/guided.md#fuzzing',
+      see: 'guide/searching-further.md#fuzzing',
     }),
   }),
   ...inGroup('Limits', {
@@ -101,7 +101,7 @@ export const CHECK_OPTIONS = {
     ...PAGE_OPTION,
     ...SOURCE_OPTION,
     report: flagOnly(folderWith({ 'index.html': 'page' }), 'write an HTML index, and one page per counterexample'),
-    junit: flagOnly(outputFile('junit'), 'write JUnit XML', { see: 'start/checking-a-model.md#junit' }),
+    junit: flagOnly(outputFile('junit'), 'write JUnit XML', { see: 'guide/running-checks.md#junit' }),
     ...TRACE_FILE_OPTIONS,
   }),
   ...inGroup('Repeating one run', {
@@ -120,7 +120,7 @@ export const CHECK_OPTIONS = {
      * runs each by default. The result is in `varied`; an expected violation does not affect the verdict.
      */
     vary: option(boolean, 'generate configurations, workloads and fault budgets; keeps --config and --faults', {
-      see: 'searching/scenarios.md',
+      see: 'guide/searching-further.md',
     }),
     /** With `vary`, the number of scenarios. Default: 100. */
     scenarios: option(integer(1, 1e6), 'with --vary: scenarios per protocol, of 200 runs each', { defaultText: 100 }),
@@ -128,7 +128,7 @@ export const CHECK_OPTIONS = {
       pathAs('variant'),
       'show the first step at which this variant or other target behaves differently',
       {
-        see: 'modelling/variants.md#comparing-two-protocols',
+        see: 'guide/variants.md#comparing-two-protocols',
       },
     ),
     show: flagOnly(text, 'draw a shortest run that reaches this `sometimes`, or the run of this script'),

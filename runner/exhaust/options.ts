@@ -49,7 +49,7 @@ export const EXHAUST_OPTIONS = {
     search: option(
       oneOf(['breadth-first', 'depth-first', 'symbolic', 'auto'], 'order'),
       'breadth-first finds the shortest counterexamples, depth-first finds deep ones early, symbolic proves larger configurations, auto chooses',
-      { default: 'breadth-first', see: 'searching/exhaustive.md' },
+      { default: 'breadth-first', see: 'guide/getting-a-proof.md' },
     ),
     all: option(boolean, 'continue after the first violation, until every property is decided'),
     bail: option(boolean, 'stop at the first violation, even of a lemma or an accepted one', {
@@ -61,7 +61,7 @@ export const EXHAUST_OPTIONS = {
       'obsolete (drop obsolete messages), symmetry (merge symmetric states), all or none',
       {
         defaultText: 'obsolete; none with liveness',
-        see: 'searching/reductions.md',
+        see: 'guide/getting-a-proof.md',
       },
     ),
     checkReductions: option(boolean, 'search without reductions, and verify the declarations that they rely on'),

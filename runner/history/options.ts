@@ -32,7 +32,10 @@ export const HISTORY_OPTIONS = {
     ),
   }),
   ...inGroup('Reading the history', {
-    format: option(text, 'the format of the input', { defaultText: 'by content', see: 'reference/history-formats.md' }),
+    format: option(text, 'the format of the input', {
+      defaultText: 'by content',
+      see: 'real-systems/history-formats.md',
+    }),
     initial: option(jsonAs<Value>('value'), 'the initial value of every object'),
     nil: option(textAs<'wildcard' | 'absent'>('meaning'), 'what a read of nil means: wildcard (any value) or absent'),
     ties: option(

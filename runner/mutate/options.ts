@@ -18,10 +18,10 @@ export const MUTATE_OPTIONS = {
   ...inGroup('Effort', {
     quick: option(boolean, 'skip the long checks and the neighbouring configurations', {
       conflicts: { thorough: true },
-      see: 'searching/mutation.md#limits',
+      see: 'topics/mutation.md#limits',
     }),
     thorough: option(boolean, 'give the original and every survivor a whole default check, however long it takes', {
-      see: 'searching/mutation.md#limits',
+      see: 'topics/mutation.md#limits',
     }),
     ...SEED_OPTION,
   }),

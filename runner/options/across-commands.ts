@@ -104,14 +104,14 @@ export const SOURCE_OPTION = inGroup('Files', {
   hasSource: flagOnly(boolean, 'leave the model and its source code out of pages', {
     flagName: 'no-source',
     perShard: true,
-    see: 'reference/secrets.md',
+    see: 'reference/platforms.md',
   }),
   embedData: flagOnly(
     boolean,
     'put the model in pages even if it imports data files, which anyone with a page can read',
     {
       perShard: true,
-      see: 'reference/secrets.md',
+      see: 'reference/platforms.md',
     },
   ),
 })
@@ -123,13 +123,13 @@ export const TRACE_FILE_OPTIONS = inGroup('Files', {
   database: option<boolean, boolean, boolean>(boolean, 'neither replay nor save failures in .faultline/', {
     default: true,
     libraryDefault: false,
-    see: 'results/saved-failures.md',
+    see: 'guide/running-checks.md',
   }),
 })
 
 export const SHARD_OPTION = inGroup('Other modes', {
   shard: option(optionTypes.shard, 'do one part of the work, such as 3/8; faultline merge gives the verdict', {
     perShard: true,
-    see: 'searching/scaling-out.md',
+    see: 'topics/scaling-out.md',
   }),
 })

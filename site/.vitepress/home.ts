@@ -7,7 +7,7 @@ export const HOME = 'index.md'
 export const HOME_FIGURE = 'docs/images/runs/payments.svg'
 
 const WAYS_TO_START = `
-- [Check a model](docs/start/tutorial.md) Write a protocol as state machines, find its bug and prove the fix.
+- [Check a model](docs/guide/tutorial.md) Write a protocol as state machines, find its bug and prove the fix.
 - [Check real code](docs/real-code/async-code.md) Run async TypeScript and its libraries under simulated faults.
 - [Check a real system](docs/real-systems/recording.md) Record a database under faults, and check its history.
 `
@@ -40,7 +40,7 @@ export function homePage(readme: string, entries: readonly Entry[]): string {
     '[Install it](README.md#install-it-in-your-project), or read the [overview](README.md), with limits and benchmarks.',
     '## Bugs found',
     part(/^\| software \|.*(?:\n\|.*)+/m),
-    'See [the full list](docs/start/bugs-found.md). A test reproduces each bug by running the published code.',
+    'See [the full list](docs/examples/bugs-found.md). A test reproduces each bug by running the published code.',
   ].join('\n\n')
 }
 

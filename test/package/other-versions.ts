@@ -7,7 +7,7 @@ import { folder, LONG, run } from '../cli/run.js'
 import { provideNewerNode } from './newer-node.js'
 import { install, succeeds } from './npm.js'
 
-const COUNTER = blocks('docs/start/checking-a-model.md', 'ts')[0]!
+const COUNTER = blocks('docs/guide/running-checks.md', 'ts')[0]!
 const LONG_TEST = { tags: ['long'], timeout: 3 * LONG.testMs }
 
 /** Runs must keep their type, shrink and replay inside the user's own arbitraries. */
@@ -46,8 +46,8 @@ export function testOtherVersions(installed: string, tarball: () => string): voi
     await install(cwd, tarball(), `fast-check@${version}`)
     expect((await sh(`node --print "require('fast-check').__version"`)).stdout).toMatch(new RegExp(`^${version}\\.`))
 
-    writeExamples('docs/start/fast-check.md', cwd)
-    writeExamples('docs/searching/scenarios.md', cwd)
+    writeExamples('docs/topics/fast-check.md', cwd)
+    writeExamples('docs/guide/searching-further.md', cwd)
     writeFileSync(join(cwd, 'counter.ts'), COUNTER)
     writeFileSync(join(cwd, 'combined.test.ts'), COMBINED)
     // Only with `esnext` do iterators have the helper methods that version 5 uses.

@@ -1,4 +1,4 @@
-/** Follows docs/real-code/postgresql.md, and the README of `init --postgres`, with the installed package. */
+/** Follows docs/real-code/databases.md, and the README of `init --postgres`, with the installed package. */
 import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
@@ -43,7 +43,7 @@ export function describePostgresGuide({ app, sh, install }: Installation): void 
     test('each command ends as described, and the lost update fits in 30 lines', async () => {
       mkdirSync(parent)
       let [cwd, printed] = [parent, '']
-      for (const { language, text } of blocksOf(read(app, 'node_modules/faultline/docs/real-code/postgresql.md'))) {
+      for (const { language, text } of blocksOf(read(app, 'node_modules/faultline/docs/real-code/databases.md'))) {
         if (language === 'typescript') {
           const [, name, code] = /^\/\/ (\S+)\n([\s\S]*)/.exec(text)!
           for (const part of code!.split('// …\n')) expect(read(shop, name!)).toContain(part)

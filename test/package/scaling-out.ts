@@ -1,11 +1,11 @@
-/** Runs the commands of docs/searching/scaling-out.md word for word in a project with the installed package. */
+/** Runs the commands of docs/topics/scaling-out.md word for word in a project with the installed package. */
 import { existsSync, mkdirSync, renameSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect } from 'vitest'
 import { blocks, read } from '../cli/docs-project.js'
 import { LONG, run } from '../cli/run.js'
 
-const PAGE = 'docs/searching/scaling-out.md'
+const PAGE = 'docs/topics/scaling-out.md'
 
 const register = (value: number): string =>
   [

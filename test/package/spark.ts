@@ -1,4 +1,4 @@
-/** Follows docs/searching/spark.md in a project with the installed package, on a real Spark whose executors have no Node. */
+/** Follows docs/topics/scaling-out.md in a project with the installed package, on a real Spark whose executors have no Node. */
 import { type ChildProcess, execFileSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -9,7 +9,7 @@ import { blocks, REPOSITORY } from '../cli/docs-project.js'
 import { type Ended, filesIn, run } from '../cli/run.js'
 import { findProgram, pollUntil } from '../servers/process.js'
 
-const PAGE = 'docs/searching/spark.md'
+const PAGE = 'docs/topics/scaling-out.md'
 const HANG_MS = 600_000
 /** Short runs gain nothing from the optimising compiler, a parallel collector or the verification of Spark's classes. */
 const QUICK_JVM =

@@ -1,4 +1,4 @@
-/** Which workloads detect stores that lose, duplicate, reorder or delay writes. docs/reference/recording.md has this table. */
+/** Which workloads detect stores that lose, duplicate, reorder or delay writes. docs/real-systems/recording.md has this table. */
 import { writeFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import type { OperationOutcome, RecorderOperation } from '../../systems/recording/adapter.js'

@@ -276,7 +276,7 @@ describe('ioredis without resending leaves a command pending when its connection
 })
 
 test('the guide finds its race, and proves the fix', { tags: ['long'], timeout: LONG.testMs }, async () => {
-  const page = 'docs/real-code/redis.md'
+  const page = 'docs/real-code/databases.md'
   const cwd = createProject(page)
   symlinkSync(join(REPOSITORY, 'node_modules/ioredis'), join(cwd, 'node_modules/ioredis'))
   for (const block of blocks(page, 'typescript')) writeFileSync(join(cwd, /^\/\/ (\S+)/.exec(block)![1]!), block)

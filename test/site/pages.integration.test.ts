@@ -15,7 +15,7 @@ const addressOf = (markdown: string) => markdown.replace(/md$/, 'html')
 const EDITABLE = addressOf(
   manual.filter(({ text }) => /^```ts playground$/m.test(text)).sort((a, b) => a.text.length - b.text.length)[0]!.path,
 )
-const DIAGRAM = 'docs/results/counterexamples/kip-101.html'
+const DIAGRAM = 'docs/examples/kip-101.html'
 const TABLES = 'docs/real-systems/systems/mysql.html'
 
 beforeAll(async () => void (await builtSite()), 900_000)
@@ -34,7 +34,7 @@ async function visit(path: string, options: Parameters<typeof opened>[1] = {}, b
 }
 
 test.each(['/', '/a/b/', '/é x/'])('navigation, search and reloading work under %s', async (base) => {
-  const { page, site, problems } = await visit('docs/results/counterexamples/double-refund.html', {}, base)
+  const { page, site, problems } = await visit('docs/examples/double-refund.html', {}, base)
   const sidebar = page.locator('.VPSidebar')
   await sidebar.getByRole('link', { name: 'Verdicts', exact: true }).click()
   await heading(page, 'Verdicts')

@@ -63,7 +63,7 @@ test.each(tourModels())('$file has the results of the command line, before and a
 })
 
 test("the tutorial's model opens in the playground", async () => {
-  const page = 'docs/start/tutorial.md'
+  const page = 'docs/guide/tutorial.md'
   const source = `${blocks(page, 'ts')[0]!.trimEnd()}\n`
   const expected = await commandLine('check', /^\/\/ (\S+)/.exec(source)![1]!, source)
   const { status, report } = await press((await openInPage(page)).playground, 'Check')

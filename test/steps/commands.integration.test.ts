@@ -6,7 +6,7 @@ import { expect, test } from 'vitest'
 import { createProject, vitest } from '../cli/docs-project.js'
 import { faultline, LONG, quickly } from '../cli/run.js'
 
-const PAGE = 'docs/modelling/steps.md'
+const PAGE = 'docs/topics/steps.md'
 
 test('random runs find, shrink and save both kinds of violation, and pages show the abstract run', async () => {
   const cwd = createProject(PAGE)

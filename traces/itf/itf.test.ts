@@ -126,7 +126,7 @@ describe('a trace of states', () => {
       '─'.repeat(100),
       '',
     ])
-    const page = readFileSync(new URL('../../docs/results/exports.md', import.meta.url), 'utf8')
+    const page = readFileSync(new URL('../../docs/topics/viewer.md', import.meta.url), 'utf8')
     expect(page).toContain(drawn.join('\n'))
   })
 

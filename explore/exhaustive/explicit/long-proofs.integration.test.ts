@@ -21,7 +21,7 @@ const PLANTED_BUGS: Readonly<Record<string, string>> = {
   'orchestrated-saga trouble': 'charge-twice',
 }
 
-const manual = readFileSync(new URL('../../../docs/searching/proofs.md', import.meta.url), 'utf8').split('\n')
+const manual = readFileSync(new URL('../../../docs/examples/raft.md', import.meta.url), 'utf8').split('\n')
 const proofs = catalogue.flatMap((suite) =>
   suite.exhaustive
     .filter(({ large }) => large)

@@ -24,7 +24,7 @@ test.each(Object.entries(CONTRACT_FIELDS))(
 )
 
 test('the manual prints the table', () => {
-  const page = readFileSync(new URL('../../../docs/modelling/contracts.md', import.meta.url), 'utf8')
+  const page = readFileSync(new URL('../../../docs/guide/contracts.md', import.meta.url), 'utf8')
   expect(page, 'run npm run docs -- contracts').toContain(`\n${contractFieldsTable()}\n\n`)
 })
 

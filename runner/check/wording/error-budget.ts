@@ -5,7 +5,7 @@
  * These errors are failures that a model injects itself, such as a write to disk that fails. A handler offers one as an
  * outcome of `choose`, so the kernel does not know it as a fault, and a report would claim "no faults" for runs that
  * have them. By convention, the configuration's field `errors` says how many each node may report in a run, and the
- * handlers enforce that (see `docs/modelling/protocols.md`).
+ * handlers enforce that (see `docs/guide/protocols.md`).
  */
 import { errorsFieldOf } from '../../../kernel/base/index.js'
 import { catchModelError, modelKind } from '../../../kernel/index.js'

@@ -1,14 +1,11 @@
 /** The counterexamples in the docs must match the output of the commands next to them. */
-import { readdirSync, readFileSync } from 'node:fs'
+import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { quickly } from '../run.js'
 
-const FOLDER = fileURLToPath(new URL('../../../docs/results/', import.meta.url))
-const pages = [
-  'counterexamples.md',
-  ...readdirSync(`${FOLDER}counterexamples`).map((name) => `counterexamples/${name}`),
-]
+const FOLDER = fileURLToPath(new URL('../../../docs/', import.meta.url))
+const pages = ['guide/counterexamples.md', 'examples/kip-101.md', 'examples/double-refund.md']
 
 /** Matches a command block and the output block that follows it. A line with only `…` stands for omitted output. */
 const SHOWN = /```sh\n(?:npx )?faultline ([^\n]*)\n```[\s\S]*?```(?:text)?\n([\s\S]*?)```/g

@@ -16,13 +16,13 @@ const pages = readdirSync(join(REPOSITORY, 'docs'), { recursive: true, encoding:
 
 const withCode = [...pages, 'README.md'].filter((page) => blocks(page, 'ts').length > 0)
 
-const MISTAKES = 'docs/modelling/mistakes.md'
-const NOTATIONS = 'docs/modelling/notations.md'
-const VARIANTS = 'docs/modelling/variants.md'
-const VITEST = 'docs/start/vitest.md'
-const FAST_CHECK = 'docs/start/fast-check.md'
+const MISTAKES = 'docs/guide/mistakes.md'
+const NOTATIONS = 'docs/guide/protocols.md'
+const VARIANTS = 'docs/guide/variants.md'
+const VITEST = 'docs/guide/running-checks.md'
+const FAST_CHECK = 'docs/topics/fast-check.md'
 /** The model that the pages on Vitest and fast-check build on. */
-const COUNTER = blocks('docs/start/checking-a-model.md', 'ts')[0]!
+const COUNTER = blocks('docs/guide/running-checks.md', 'ts')[0]!
 /** The README's variant, which the page on variants explains. */
 const FAST_READ = blocks('README.md', 'ts').find((block) => block.startsWith('// fast-read.ts'))!
 
@@ -62,6 +62,9 @@ test('vitest: the tests have the names that the page shows, and a failing one pr
   expect(new Set(commands)).toEqual(new Set([general(shown!), general(shown!).replace('counter.ts', 'told.ts')]))
 })
 
+/** Whether a command of Faultline ends by itself, and has no placeholder for the reader to fill in. */
+const isComplete = (command: string) => command.startsWith('npx faultline ') && !/<\w| --watch| explore /.test(command)
+
 /** Applies the edits of a page and runs its commands, in order. */
 const follow = (page: string): Promise<void> => followFences(page, fencesOf(page))
 
@@ -71,24 +74,28 @@ async function followFences(page: string, fences: ReturnType<typeof fencesOf>): 
   const run = blocks(page, 'diff').length > 0 ? faultline : quickly
   let [file, printed] = ['', '']
   let commands: string[] = []
+  let hasRun = false
+  // The output of another tool, such as Vitest, has a test of its own.
+  let isAfterOtherTool = false
   for (const { lang, text } of fences) {
     if (lang === 'ts') file = /^\/\/ (\S+\.ts)\n/.exec(text)?.[1] ?? file
     else if (lang === 'jsonl') writeFileSync(join(cwd, 'run.jsonl'), text)
     else if (lang === 'diff') writeFileSync(join(cwd, file), applyHunk(readFileSync(join(cwd, file), 'utf8'), text))
-    else if (lang === 'text') {
+    else if (lang === 'text' && !isAfterOtherTool) {
       expect(commands, text).toHaveLength(1)
-      for (const excerpt of text.split('\n…\n')) expect(printed, commands[0]).toContain(excerpt)
-    } else if (lang === 'sh' && !text.includes('stryker')) {
-      commands = text.split('\n')
+      for (const excerpt of text.split('\n…\n')) expect.soft(printed, commands[0]).toContain(excerpt)
+    } else if (lang === 'sh') {
+      isAfterOtherTool = !text.includes('npx faultline ')
+      commands = text.split('\n').filter(isComplete)
       for (const command of commands) {
-        expect(command).toMatch(/^npx faultline /)
+        hasRun = true
         const { code, stdout, stderr } = await run(parse(command).slice(2) as string[], { cwd, ...LONG })
         expect(page === MISTAKES ? [254] : [0, 1, 2], `${command}: ${stderr}`).toContain(code)
         printed = page === MISTAKES ? stderr : stdout
       }
     }
   }
-  expect(commands).not.toEqual([])
+  expect(hasRun).toBe(true)
 }
 
 test('the table of notations has the lines and states of its examples', async () => {
@@ -108,34 +115,27 @@ test('the table of notations has the lines and states of its examples', async ()
 })
 
 test.each([
-  MISTAKES,
-  'docs/modelling/additions.md',
-  'docs/modelling/clocks.md',
-  'docs/modelling/contracts.md',
-  'docs/modelling/liveness.md',
-  'docs/modelling/non-terminating-protocols.md',
-  'docs/searching/getting-a-proof.md',
-  'docs/searching/guided.md',
-  'docs/searching/mutation.md',
-  'docs/results/verdicts.md',
-  'docs/results/counterexamples.md',
-  'docs/results/causes.md',
-  'docs/searching/exhaustive.md',
-  'docs/modelling/machines.md',
-  'docs/start/checking-a-model.md',
-  'docs/results/unknown.md',
-  'docs/modelling/protocols.md',
-  'docs/searching/reductions.md',
-  'docs/searching/scenarios.md',
-  'docs/searching/worlds.md',
-  'docs/searching/scripts.md',
-  'docs/real-code/simulation.md',
+  'docs/guide/contracts.md',
+  'docs/guide/counterexamples.md',
+  'docs/guide/getting-a-proof.md',
+  'docs/guide/mistakes.md',
+  'docs/guide/protocols.md',
+  'docs/guide/running-checks.md',
+  'docs/guide/searching-further.md',
+  'docs/guide/suites.md',
+  'docs/guide/variants.md',
+  'docs/guide/verdicts.md',
   'docs/real-code/pipelines.md',
-  'docs/modelling/suites.md',
-  VARIANTS,
-  'docs/modelling/steps.md',
+  'docs/real-code/simulation.md',
   'docs/real-systems/specifications.md',
-  'docs/reference/api-reference.md',
+  'docs/reference/library.md',
+  'docs/topics/additions.md',
+  'docs/topics/clocks.md',
+  'docs/topics/liveness.md',
+  'docs/topics/machines.md',
+  'docs/topics/mutation.md',
+  'docs/topics/scripts.md',
+  'docs/topics/steps.md',
 ])('%s: each command prints what the page shows after it', { tags: ['long'], timeout: LONG.testMs }, follow)
 
 const STALE_READ = `{"process":0,"type":"invoke","f":"write","value":1,"time":0}
@@ -148,7 +148,7 @@ const STALE_READ = `{"process":0,"type":"invoke","f":"write","value":1,"time":0}
 `
 
 test('pages: the commands for histories and state spaces write what the page says', async () => {
-  const page = 'docs/results/viewer.md'
+  const page = 'docs/topics/viewer.md'
   const cwd = folder()
   writeFileSync(join(cwd, 'register.jsonl'), STALE_READ)
   const commands = blocks(page, 'sh').flatMap((block) => block.trim().split('\n'))

@@ -8,10 +8,10 @@ import { applyHunk } from '../../tour/pages.js'
 import { blocks, createProject, REPOSITORY, writeExamples } from '../docs-project.js'
 import { folder, LONG, MAIN, run } from '../run.js'
 
-const SCHEDULES = 'docs/start/fast-check.md'
+const SCHEDULES = 'docs/topics/fast-check.md'
 const HISTORIES = 'docs/real-systems/histories.md'
-const SCENARIOS = 'docs/searching/scenarios.md'
-const COUNTER = blocks('docs/start/checking-a-model.md', 'ts')[0]!
+const SCENARIOS = 'docs/guide/searching-further.md'
+const COUNTER = blocks('docs/guide/running-checks.md', 'ts')[0]!
 
 /** Faultline's own dependency, from which the pages have their output. A seed gives other values in another version. */
 const OWN_VERSION = 4

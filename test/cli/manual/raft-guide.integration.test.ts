@@ -8,7 +8,7 @@ import { expect, test } from 'vitest'
 import { blocks, createProject, read } from '../docs-project.js'
 import { LONG, quickly } from '../run.js'
 
-const PAGE = 'docs/start/raft.md'
+const PAGE = 'docs/examples/raft.md'
 const source = read('examples/raft.check.ts')
 const [violation, proof, mutation] = blocks(PAGE, 'text')
 const [exhaust, withFaults, mutate] = blocks(PAGE, 'sh').map((line) =>

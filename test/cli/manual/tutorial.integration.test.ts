@@ -94,7 +94,7 @@ test('a command in a sentence is found, and a flag without a command is refused'
 })
 
 test('the page of the tutorial shows the copy in flight', async () => {
-  const cwd = createProject('docs/start/tutorial.md')
+  const cwd = createProject('docs/guide/tutorial.md')
   await quickly('check replication.check.ts --runs 100 --html report.html', { cwd })
   const { page, complaints } = await opened(join(cwd, 'report.html'))
   expect(await page.textContent('article.flying')).toMatch(/m1 copy\(.*\) primary → backup/)
@@ -102,7 +102,7 @@ test('the page of the tutorial shows the copy in flight', async () => {
 })
 
 for (const [page, outputCount] of [
-  ['docs/start/tutorial.md', 5],
+  ['docs/guide/tutorial.md', 5],
   ['README.md', 4],
 ] as const)
   test(`every command of ${page} runs, and prints what the page shows`, {

@@ -121,5 +121,5 @@ test('the tables of the manual are up to date', async () => {
 
 test('the table of budgets in the manual is that of the planner', async () => {
   const { stdout } = await run(process.execPath, [at('tools/budgets.mjs')])
-  expect(readFileSync(at('docs/searching/how-check-searches.md'), 'utf8'), 'run `npm run docs -- budgets`').toBe(stdout)
+  expect(readFileSync(at('docs/guide/searching-further.md'), 'utf8'), 'run `npm run docs -- budgets`').toBe(stdout)
 })

@@ -153,7 +153,7 @@ test.for([
 )
 
 test('Vitest warns after tests that have tested only the base', { tags: ['long'] }, async () => {
-  const cwd = createProject('docs/modelling/contracts.md')
+  const cwd = createProject('docs/guide/contracts.md')
   writeFileSync(join(cwd, 'idle.ts'), readFileSync(model('idle-changes.ts')))
   writeFileSync(
     join(cwd, 'idle.test.ts'),

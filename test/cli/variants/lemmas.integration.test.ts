@@ -9,7 +9,7 @@ import { flowed } from '../../traces/flowed.js'
 import { createProject, vitest } from '../docs-project.js'
 import { faultline, LONG, quickly } from '../run.js'
 
-const PAGE = 'docs/modelling/contracts.md'
+const PAGE = 'docs/guide/contracts.md'
 
 const replaceIn = (file: string, from: string, to: string): void =>
   writeFileSync(file, readFileSync(file, 'utf8').replace(from, to))

@@ -2,7 +2,7 @@
  * A partitioned log with consumer groups, which stands for a Kafka cluster and its client library.
  *
  * Source: the behaviour of Kafka 4.2, with which `test/servers/kafka-log.integration.test.ts` compares it.
- * Left out: see `docs/reference/partitioned-log.md`, and the guarantees below.
+ * Left out: see `docs/real-code/pipelines.md`, and the guarantees below.
  */
 import { List, type RecordOf } from 'immutable'
 import { describeArgument, isRecord } from '../../../../kernel/base/index.js'
