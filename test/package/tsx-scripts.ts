@@ -74,7 +74,8 @@ export function describeTsxScripts(installed: string): void {
     }
 
     test('runs the script of the manual', async () => {
-      const printed = await tsx({ 'commits.ts': blocks('docs/reference/library.md', 'ts')[0]! })
+      const commits = blocks('docs/reference/library.md', 'ts').find((block) => block.startsWith('// commits.ts\n'))!
+      const printed = await tsx({ 'commits.ts': commits })
       expect(printed).toMatch(/^invalid\n✗ VIOLATED: nobody commits[\s\S]*\nfails at step [1-9]\d*\n$/)
     })
 

@@ -50,10 +50,10 @@ test.each(['/', '/a/b/', '/é x/'])('navigation, search and reloading work under
   await heading(page, 'The Faultline manual')
 
   await page.getByRole('button', { name: 'Search', exact: true }).click()
-  await page.getByRole('searchbox').fill('supported platforms')
-  await page.getByRole('option', { name: 'Supported platforms', exact: true }).click()
-  await heading(page, 'Supported platforms')
-  expect(page.url()).toBe(`${site.url}docs/reference/platforms.html#supported-platforms`)
+  await page.getByRole('searchbox').fill('history formats')
+  await page.getByRole('option', { name: 'History formats', exact: true }).click()
+  await heading(page, 'History formats')
+  expect(page.url()).toBe(`${site.url}docs/real-systems/history-formats.html#history-formats`)
   expect(site.requests.filter((path) => /(\.html|\/)$/.test(path))).toHaveLength(1)
 
   await page.reload()
