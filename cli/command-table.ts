@@ -202,7 +202,7 @@ const SYSTEM_COMMANDS = [
   defineCommand({
     usage: 'systems [name]',
     summary: 'compare consistency, availability, durability and latency',
-    see: 'real-systems/claims.md',
+    see: 'real-systems/claims.md#the-system-matrix',
     options: SYSTEMS_OPTIONS,
     examples: { cassandra: 'one system, with the trace behind each "no"' },
     notes: [`${EXIT_BY_EXPECTATION} Many cells are expected to be "no".`],

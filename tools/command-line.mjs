@@ -10,9 +10,11 @@ const code = (text) => `\`${text}\``
 const row = (...cells) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`
 const markCode = (text) => text.replace(/--[a-z-]+|\{.*\}|local\[\*\]/g, code)
 
+/** A link is named after its section, or after its page if it has none. */
 function describe(text, see) {
   if (see === undefined) return markCode(text)
-  return `${markCode(text)} ([${/([\w-]+)\.md/.exec(see)[1].replaceAll('-', ' ')}](../${see}))`
+  const [, page, section] = /([\w-]+)\.md(?:#(.+))?/.exec(see)
+  return `${markCode(text)} ([${(section ?? page).replaceAll('-', ' ')}](../${see}))`
 }
 
 /** Returns the first command in which the flag has the same syntax and meaning. Only that command describes it. */

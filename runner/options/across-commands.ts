@@ -104,14 +104,14 @@ export const SOURCE_OPTION = inGroup('Files', {
   hasSource: flagOnly(boolean, 'leave the model and its source code out of pages', {
     flagName: 'no-source',
     perShard: true,
-    see: 'reference/platforms.md',
+    see: 'reference/platforms.md#secrets',
   }),
   embedData: flagOnly(
     boolean,
     'put the model in pages even if it imports data files, which anyone with a page can read',
     {
       perShard: true,
-      see: 'reference/platforms.md',
+      see: 'reference/platforms.md#secrets',
     },
   ),
 })

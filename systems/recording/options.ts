@@ -77,7 +77,7 @@ export const RECORD_OPTIONS = {
   }),
   ...inGroup('Local cluster and faults', {
     local: flagOnly(textAs('system'), 'start a temporary cluster as the target: postgresql, redis or etcd', {
-      see: 'real-systems/recording.md',
+      see: 'real-systems/recording.md#local-clusters-with-faults',
     }),
     /** The number of nodes of a local cluster. Default: 3. */
     nodes: option(integer(1, 7), 'with --local: the number of nodes', { defaultText: 3 }),
