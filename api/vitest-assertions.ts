@@ -146,12 +146,14 @@ async function diagramOf(
   { verbose }: SuiteSettings,
 ): Promise<string> {
   const trace = counterexamples.get(name)!
-  const rendering = { ...PLAIN_RENDERING, summary: verbose ? undefined : SUMMARY }
+  // An empty line, a command and a remark on it follow, and after the failure of a world, three lines about that.
+  const reservedLines = target.isWorld ? 6 : 3
+  const rendering = { ...PLAIN_RENDERING, summary: verbose ? undefined : { ...SUMMARY, reservedLines } }
   const code = await codeOf(target, trace)
   return renderTrace(
     { ...trace, code },
     rendering,
-    counterexampleNotes({ target, properties }, trace, advice?.get(name)),
+    counterexampleNotes({ target, properties }, trace, advice?.get(name), verbose === true),
   )
 }
 

@@ -40,6 +40,12 @@ export const isHeadline = ({ label }: Note): boolean => label === 'BUG'
 /** These notes come last, because they say what to do about the violation. */
 export const isAdvice = ({ label }: Note): boolean => label === 'CHANGE' || label === 'SETTINGS'
 
+/** Whether the note describes the system rather than the run. A summary has it above the steps, to end near the violation. */
+export const describesSetup = ({ label }: Note): boolean => label === 'SETTINGS'
+
+/** Whether the note only helps to read the steps, so that a summary without room can do without it. */
+export const isReadingAid = ({ label }: Note): boolean => ['IGNORED', 'DIFFERS', 'CRASH'].includes(label)
+
 /** Whether the note describes an event after the last step. */
 export const continuesSteps = ({ label }: Note): boolean => label === 'IGNORED'
 

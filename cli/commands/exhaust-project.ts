@@ -9,7 +9,7 @@ import type { WorkerPool } from '../../runner/workers/index.js'
 import { count } from '../../traces/render/index.js'
 import { print, printJson } from '../print.js'
 import { ExhaustProgress } from '../text/exhaust-progress.js'
-import { exhaustText } from '../text/exhaust-text.js'
+import { exhaustReport } from '../text/exhaust-report.js'
 import { checkFilesText, fileHeading } from '../text/project-text.js'
 import { type Style, styleOf } from '../text/style.js'
 import { closingText } from '../text/summary-text.js'
@@ -50,7 +50,7 @@ const suiteFile = ({ target }: SuiteSearch): string => relativeTo('.', target.re
 const suiteText = ({ target, run }: SuiteSearch, style: Style, flags: OutputFlags): string =>
   run === undefined
     ? `${style.mark('unknown')} ${target.name} was stopped by an error\n`
-    : exhaustText(run.outcome, run.context, style, flags)
+    : exhaustReport(run, style, flags, false)
 
 function suiteJson(search: SuiteSearch): object {
   const { target, run, error } = search

@@ -9,9 +9,8 @@ import { currentIo } from '../io.js'
 import { print, printJson } from '../print.js'
 import { runsToDraw } from '../text/counterexample-text.js'
 import { ExhaustProgress } from '../text/exhaust-progress.js'
-import { exhaustText } from '../text/exhaust-text.js'
+import { exhaustReport } from '../text/exhaust-report.js'
 import { styleOf } from '../text/style.js'
-import { closingText } from '../text/summary-text.js'
 
 export const adviceFilter =
   ({ json, html, quiet }: ExhaustFlags & OutputFlags): AdviceFilter<ExhaustOutcome> =>
@@ -41,8 +40,8 @@ export async function exhaustCommand(
   const pageLine = flags.html === undefined || flags.quiet ? '' : `page: ${flags.html}\n`
   if (flags.json) printJson(exhaustJson(outcome, context), flags)
   else {
-    const report = exhaustText(outcome, { ...context, argv: currentIo().argv }, style, flags)
-    print(`${report}\n${closingText(summary, style)}${pageLine}`, flags)
+    const report = exhaustReport({ outcome, context: { ...context, argv: currentIo().argv }, summary }, style, flags)
+    print(report + pageLine, flags)
   }
   return summary.exitCode
 }

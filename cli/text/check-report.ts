@@ -1,6 +1,7 @@
 /**
  * The text report of `check`: counterexamples as they are found, then the results, the warnings, what was not checked, and one
- * sentence with the conclusion. A named target lists its properties, and a file its configurations.
+ * sentence with the conclusion. A named target lists its properties, and a file its configurations, unless one failure is all
+ * that there is to report (see `sole-failure.ts`).
  */
 
 import type { WithUnreached } from '../../runner/causes/index.js'
@@ -18,18 +19,20 @@ import { isVerbose, relativeTo } from '../../runner/platform/index.js'
 import type { FaultTrials } from '../../runner/suggestions/index.js'
 import { expectedFlagNotes, type RunSummary } from '../../runner/summary/index.js'
 import { changeLines } from './change-text.js'
+import { checkEnding } from './check-ending.js'
 import { targetLines } from './check-text.js'
 import { CounterexampleStream } from './counterexample-stream.js'
-import { extentLines } from './extent-text.js'
+import { type Extent, extentLines } from './extent-text.js'
 import { catalogueLines } from './overview-text.js'
 import { checkFilesText, fileHeading } from './project-text.js'
-import { filesExtent, targetDetailLines, targetExtent } from './scope-text.js'
+import { endingExtent, filesExtent, hasNoPass, targetDetailLines, targetExtent } from './scope-text.js'
 import { type Section, sectionLines } from './section-text.js'
+import { isSoleFailure, soleFailureText } from './sole-failure.js'
 import type { Style } from './style.js'
 import { closingText } from './summary-text.js'
 import { warningsText } from './warnings-text.js'
 import { failedWorldLines, failedWorldsSection } from './worlds-text.js'
-import { fitToWidth } from './wrap.js'
+import { fitToWidth, linesText } from './wrap.js'
 
 export class CheckReport {
   /** The targets that get one line each. */
@@ -55,9 +58,25 @@ export class CheckReport {
 
   /** Returns everything that follows the text which `counterexamples` has returned so far. */
   end(outcomes: readonly TargetOutcome[], summary: RunSummary, trials: FaultTrials & WithUnreached = {}): string {
-    const { plan, style, flags } = this
     const context = { ...this.context, ...trials }
     const remaining = this.counterexamples.end(outcomes, context.files)
+    const scripts = this.counterexamples.scriptsText(outcomes)
+    const [diagram, ...others] = this.counterexamples.diagrams
+    const failures = summary.targets.filter(({ status }) => status === 'failed').length
+    const isOtherWorld = ({ world, target }: TargetOutcome): boolean =>
+      world !== undefined && (failures > 1 || !this.counterexamples.hasDrawn(target))
+    const hasMore =
+      others.length > 0 ||
+      scripts !== '' ||
+      outcomes.some((each) => each.guided?.growth !== undefined || each.error !== undefined) ||
+      outcomes.some((each) => isOtherWorld(each) || uncountedFailuresOf(each).length > 0)
+    if (!hasMore && isSoleFailure(outcomes, summary, diagram?.drawn))
+      return remaining + soleFailureText(checkEnding(outcomes, summary, diagram!, context, this.style))
+    return remaining + (diagram === undefined ? '' : '\n') + scripts + this.#fullText(outcomes, summary, context)
+  }
+
+  #fullText(outcomes: readonly TargetOutcome[], summary: RunSummary, context: CheckContext & FaultTrials): string {
+    const { plan, style, flags } = this
     const listed = outcomes.filter(({ target }) => this.#listed.has(target))
     // Failed worlds come after all other outcomes.
     const failedWorlds = outcomes.filter(({ world }) => world !== undefined)
@@ -66,7 +85,8 @@ export class CheckReport {
     const isBrief = plan.isOverview && !isVerbose()
     // After a failure, the next step is to fix it, so the extent suggests nothing.
     const quiet = flags.quiet || failedWorlds.length > 0
-    const extent = filesExtent(listed, context, style, { isOverview: plan.isOverview, quiet })
+    const hasFailed = summary.status === 'failed'
+    const extent = filesExtent(listed, context, style, { isOverview: plan.isOverview, quiet, hasFailed })
     const results = [
       ...(isBrief ? [linesText(catalogueLines(sections, style))] : this.#results(sections, context, !quiet)),
       context.checkFiles === undefined ? '' : checkFilesText(context.checkFiles, style),
@@ -79,7 +99,7 @@ export class CheckReport {
       linesText(extent === undefined ? [] : extentLines(extent, style)),
       closingText(summary, style, expectedFlagNotes(summary)),
     ]
-    return remaining + paragraphs.filter((text) => text !== '').join('\n')
+    return paragraphs.filter((text) => text !== '').join('\n')
   }
 
   #results(sections: readonly Section[], context: CheckContext & FaultTrials, advises: boolean): string[] {
@@ -93,13 +113,14 @@ export class CheckReport {
       const change = changeLines(outcomes, style)
       if (this.#listed.has(target))
         return heading + linesText([...sectionLines(section, context, style, flags), ...afterGap(change)])
-      const isDrawn = section[0]!.isDrawn
+      const { isDrawn, status } = section[0]!
+      const extent = (): Extent =>
+        status === 'failed' && hasNoPass(outcome)
+          ? endingExtent([outcome])
+          : targetExtent(outcome, context, style, advises && !isDrawn)
       const scope = isUnstarted(outcome)
         ? []
-        : [
-            ...extentLines(targetExtent(outcome, context, style, advises && !isDrawn), style),
-            ...(flags.quiet ? [] : targetDetailLines(outcome, context, style)),
-          ]
+        : [...extentLines(extent(), style), ...(flags.quiet ? [] : targetDetailLines(outcome, context, style))]
       const drawn = this.counterexamples.drawnProperties().get(target)
       return heading + linesText([...targetLines(outcome, style, drawn), ...afterGap([...change, ...scope])])
     })
@@ -130,5 +151,3 @@ export class CheckReport {
 }
 
 const afterGap = (lines: readonly string[]): string[] => (lines.length === 0 ? [] : ['', ...lines])
-
-const linesText = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('')

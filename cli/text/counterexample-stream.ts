@@ -67,14 +67,18 @@ export class CounterexampleStream {
     return gap + heading + text
   }
 
-  /** Returns the remaining counterexamples, and a blank line if the check had any. */
+  /** Returns the remaining counterexamples. */
   end(outcomes: readonly TargetOutcome[], files: CheckContext['files']): string {
-    const remaining = outcomes.map((outcome) => this.next(outcome, files.get(outcome), true))
-    return remaining.join('') + (this.#current === undefined ? '' : '\n') + this.#scriptsText(outcomes)
+    return outcomes.map((outcome) => this.next(outcome, files.get(outcome), true)).join('')
+  }
+
+  /** The printers that have drawn a diagram. */
+  get diagrams(): CounterexamplePrinter[] {
+    return [...this.#printers.values()].filter(({ hasDrawn }) => hasDrawn)
   }
 
   /** A script that fails in several configurations of its suite is drawn for the first. */
-  #scriptsText(outcomes: readonly TargetOutcome[]): string {
+  scriptsText(outcomes: readonly TargetOutcome[]): string {
     const all = outcomes.flatMap((outcome) =>
       scriptRuns(outcome).map((trace) => ({ suite: outcome.target.suite, trace })),
     )

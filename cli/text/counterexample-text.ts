@@ -1,19 +1,21 @@
 /** Prints a target's counterexamples: the first as a diagram, the others as one line each. */
 
 import { isFiniteViolation } from '../../explore/analyses/causes/index.js'
+import type { PropertyVerdict } from '../../explore/index.js'
 import { isQuiescenceProperty, isScript } from '../../kernel/base/property-kinds/index.js'
 import { type AdvisedOutcome, counterexampleNotes } from '../../runner/counterexamples/index.js'
 import { expected, type Target } from '../../runner/loading/index.js'
 import { faultlineCommand, isVerbose } from '../../runner/platform/index.js'
-import { findTitle, renderTrace, type Trace, type TraceProperty } from '../../traces/index.js'
-import { count, escapeInvisible, isAdvice, renderNotes } from '../../traces/render/index.js'
+import { findTitle, renderTrace, type Trace } from '../../traces/index.js'
+import { count, escapeInvisible, LINES_AFTER_DIAGRAM_MAX } from '../../traces/render/index.js'
+import { lineCount } from './sole-failure.js'
 import type { Style } from './style.js'
 import { fitToWidth } from './wrap.js'
 
 /** The result of checking or searching one target. */
 export interface TargetFindings extends AdvisedOutcome {
   readonly target: Target
-  readonly properties: readonly (TraceProperty & { readonly expected: string | null; readonly lemma?: true })[]
+  readonly properties: readonly PropertyVerdict[]
   /** Keyed by property name. */
   readonly counterexamples: ReadonlyMap<string, Trace>
 }
@@ -107,6 +109,12 @@ export const counterexamplesText = (
   style: Style,
 ): string => new CounterexamplePrinter(style).next(runs, found, files)
 
+/**
+ * The lines that a failure needs after its notes: one for the command that replays it, and two for the conclusion. A planted bug
+ * adds one about the exit code, and a world adds the command that checks it and two ways to rule it out.
+ */
+const reservedLines = ({ caughtBy, isWorld }: Target): number => 3 + (isWorld ? 3 : Number(caughtBy !== null))
+
 interface PrinterOptions {
   /** Whether a row for each violated property follows, so that only the drawn one needs naming here. */
   readonly hasTable?: boolean
@@ -118,8 +126,9 @@ interface PrinterOptions {
 export class CounterexamplePrinter {
   /** The property whose run was drawn. */
   #drawn: string | undefined
-  /** That run, until its advice has been printed. */
+  /** That run, until the notes below its diagram have been printed. */
   #unadvised: Trace | undefined
+  #linesAfterDiagram = 0
   readonly #printed = new Set<string>()
   readonly #hasTable: boolean
   readonly #hints: { hasNamedExplain: boolean }
@@ -140,24 +149,39 @@ export class CounterexamplePrinter {
     return this.#drawn !== undefined
   }
 
+  get linesAfterDiagram(): number {
+    return this.#linesAfterDiagram
+  }
+
   readonly hasPrinted = (property: string): boolean => this.#printed.has(property)
 
-  /** Draws the first run, unless one has been drawn. It leaves out the last notes, which `diagram` adds once the advice is known. */
+  /** Draws the first run, unless one has been drawn. It leaves out the notes below it, which `diagram` adds once the advice is known. */
   steps([first]: readonly SharedRun[], found: TargetFindings): string {
     if (first === undefined || this.hasDrawn) return ''
     this.#drawn = first.names[0]!
     this.#unadvised = first.trace
-    const notes = counterexampleNotes(found, first.trace).filter((note) => !isAdvice(note))
-    return renderTrace({ ...first.trace, code: found.code?.get(this.#drawn) }, this.style.render, notes)
+    return this.#render(first.trace, found).diagram
   }
 
   /** Returns what is still missing of the diagram of the first run. */
   diagram(runs: readonly SharedRun[], found: TargetFindings): string {
     const steps = this.steps(runs, found)
     if (this.#unadvised === undefined) return steps
-    const notes = counterexampleNotes(found, this.#unadvised, found.advice?.get(this.#drawn!)).filter(isAdvice)
+    const { notes } = this.#render(this.#unadvised, found)
     this.#unadvised = undefined
-    return steps + renderNotes(notes, this.style.render)
+    this.#linesAfterDiagram += 1 + lineCount(notes)
+    return steps + notes
+  }
+
+  /** The diagram includes the empty line below it. If the text has none, the title stands for the diagram. */
+  #render(trace: Trace, found: TargetFindings): { readonly diagram: string; readonly notes: string } {
+    const { render } = this.style
+    const code = found.code?.get(this.#drawn!)
+    const summary = render.summary && { ...render.summary, reservedLines: reservedLines(found.target) }
+    const notes = counterexampleNotes(found, trace, found.advice?.get(this.#drawn!))
+    const text = renderTrace({ ...trace, code }, { ...render, summary }, notes)
+    const end = text.includes('\n\n') ? text.lastIndexOf('\n\n') + 2 : text.indexOf('\n') + 1
+    return { diagram: text.slice(0, end), notes: text.slice(end) }
   }
 
   /** Returns the text for what is new in `runs`. Unless `isFinal`, those that a planted bug does not cause wait for their common line. */
@@ -181,16 +205,20 @@ export class CounterexamplePrinter {
     const listed = this.#hasTable ? others.filter(isNews) : others
     const replay = this.#printed.has(this.#drawn!) ? undefined : replayHint([this.#drawn!], files)
     for (const { names } of [first, ...others]) for (const name of names) this.#printed.add(name)
+    // This command is the first to give way, since `again` names the same file.
+    const hasRoom = isVerbose() || this.#linesAfterDiagram + reservedLines(found.target) < LINES_AFTER_DIAGRAM_MAX
     const lines = [
       ...(also.length === 0
         ? []
         : [`This run also ${first.trace.verdict === 'unknown' ? 'stalls' : 'violates'}: ${titles(also)}.\n`]),
       ...(replay === undefined ? [] : [`again: ${replay}\n`]),
-      ...(replay === undefined ? [] : this.#explainLine(first.trace, found, files)),
+      ...(replay === undefined || !hasRoom ? [] : this.#explainLine(first.trace, found, files)),
       ...listed.map((run) => otherRunLine(run, titles(run.names), files)),
       ...(known.length === 0 ? [] : [`Expected without the bug, too: violations of ${titles(known)}.\n`]),
     ]
-    return diagram + fitToWidth(lines.join(''), this.style)
+    const text = fitToWidth(lines.join(''), this.style)
+    this.#linesAfterDiagram += lineCount(text)
+    return diagram + text
   }
 
   #explainLine(trace: Trace, found: TargetFindings, files: Files): string[] {

@@ -1,4 +1,4 @@
-/** The text report of `exhaust`. */
+/** The verdicts, the extent and the statistics of a search of `exhaust`, in words. */
 
 import { relianceText } from '../../explore/exhaustive/explicit/reduction/index.js'
 import {
@@ -24,10 +24,8 @@ import {
 import { hasRunLater } from '../../runner/deadlines/index.js'
 import {
   compareWithRecord,
-  derivationText,
   type ExhaustContext,
   type ExhaustOutcome,
-  isProvedBySearch,
   memoHitRate,
   recordedLines,
   searchAssumptions,
@@ -35,91 +33,28 @@ import {
   symbolicSearchHint,
 } from '../../runner/exhaust/index.js'
 import { hasOnlyScripts, type Target } from '../../runner/loading/index.js'
-import type { OutputFlags } from '../../runner/options/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import type { Trace } from '../../traces/index.js'
 import { count, withCommas } from '../../traces/render/index.js'
 import { freeTimerGaps, unboundedTimerGaps } from './added-timers-text.js'
 import { clockStepsAfter, furtherWorkPhrases } from './after-search.js'
-import { changeLines } from './change-text.js'
-import { provedEarlier, secondSearchText, stepsToChange } from './changed-scope-text.js'
+import { provedEarlier, stepsToChange } from './changed-scope-text.js'
 import { expectedText, thrownText } from './check-text.js'
-import { CounterexamplePrinter, runsToDraw } from './counterexample-text.js'
-import { boundsFirst, type LabelledLine, neverText, wrappedLine } from './coverage-text.js'
+import { boundsFirst, type LabelledLine, neverText } from './coverage-text.js'
 import { missingViolationText } from './expectations.js'
-import { type Extent, extentLines } from './extent-text.js'
+import type { Extent } from './extent-text.js'
 import { neverRanLine } from './never-ran-text.js'
 import { resumeStep, stepsThatCheck, withAnomaliesStep } from './next-commands.js'
-import { saidAbove } from './said-above.js'
+import type { SaidAbove } from './said-above.js'
 import { scopeLines } from './scope-lines.js'
 import { sampledProgress } from './scope-text.js'
-import { scriptRuns, scriptsText } from './script-text.js'
 import type { Style } from './style.js'
 import { diagramsText, interruptionText, isRefused, symbolicPhrases } from './symbolic-text.js'
-import { targetHeading, verdictLines } from './verdict-rows.js'
-import { warningsText } from './warnings-text.js'
-import { fitToWidth } from './wrap.js'
 
 type Property = ExhaustOutcome['properties'][number]
 
-/** Returns the report of the search, after those of the searches that it followed. */
-export function exhaustText(
-  outcome: ExhaustOutcome,
-  context: ExhaustContext,
-  style: Style,
-  flags: OutputFlags,
-  isLast = true,
-): string {
-  const { firstSearch: first } = context
-  const report = searchText(outcome, context, style, flags, isLast)
-  if (first === undefined) return report
-  return [
-    exhaustText(first.outcome, first.context, style, flags, false),
-    secondSearchText(first.outcome, outcome, context, style),
-    report,
-  ].join('\n')
-}
-
-/** Returns a counterexample, the verdict of every property, the extent of the search, and the warnings. */
-function searchText(
-  outcome: ExhaustOutcome,
-  context: ExhaustContext,
-  style: Style,
-  flags: OutputFlags,
-  isLast: boolean,
-): string {
-  const { target, properties } = outcome
-  const head = targetHeading(target, style)
-  const isProved = (each: Property): boolean => isProvedBySearch(outcome, each)
-  const shown = flags.quiet ? [] : runsToDraw(outcome)
-  const { reason, explained } = saidAbove(outcome, shown[0]?.names[0])
-  const describe = (each: Property): string => findingText(each, outcome, reason)
-  const rows = verdictLines({ target, properties, isProved, describe, explained }, style)
-  const derivation = isVerbose() ? undefined : derivationText(outcome)
-  const space = isVerbose() ? stateSpaceLines(outcome, context, style) : briefLines(outcome, context, style)
-  const lines = [
-    derivation === undefined ? head : `${head} ${style.colors.dim(`(${derivation})`)}`,
-    ...rows,
-    ...(isVerbose() ? [style.colors.dim(`  ${statisticsText(outcome, style)}`)] : []),
-    ...(flags.quiet ? [] : space.flatMap((line) => wrappedLine(line, style))),
-  ]
-  const scope = extentLines(
-    searchExtent(outcome, context, style, isLast && shown.length === 0 && !flags.quiet && target.caughtBy === null),
-    style,
-  )
-  return [
-    shown.length === 0 ? '' : new CounterexamplePrinter(style, { hasTable: true }).next(shown, outcome, context.files),
-    flags.quiet ? '' : scriptsText(scriptRuns(outcome, hasOnlyScripts(target)), style),
-    fitToWidth(`${lines.join('\n')}\n`, style),
-    fitToWidth([...changeLines([outcome], style), ...scope].map((line) => `${line}\n`).join(''), style),
-    warningsText([outcome], style),
-  ]
-    .filter((text) => text !== '')
-    .join('\n')
-}
-
 /** Without `advises`, as below a counterexample, where the next step is to fix it, only the limits of the verdicts are stated. */
-function searchExtent(outcome: ExhaustOutcome, context: ExhaustContext, style: Style, advises: boolean): Extent {
+export function searchExtent(outcome: ExhaustOutcome, context: ExhaustContext, style: Style, advises: boolean): Extent {
   const { faults, failingFaults, unreached, isResumable, argv } = context
   const { report, target, properties } = outcome
   const time = report === undefined ? '' : `, in ${outcome.seconds.toFixed(1)} s`
@@ -155,10 +90,10 @@ function searchExtent(outcome: ExhaustOutcome, context: ExhaustContext, style: S
 export const exhaustVerdictText = (property: Property, outcome: ExhaustOutcome): string =>
   findingText(property, outcome) + missingViolationText(property, outcome)
 
-function findingText(property: Property, outcome: ExhaustOutcome, givenReason?: string): string {
+export function findingText(property: Property, outcome: ExhaustOutcome, said?: SaidAbove): string {
   const { kind, verdict, reason, length } = property
   if (verdict === 'unknown') return `unknown: ${reason}`
-  if (verdict === 'invalid') return violatedText(property, outcome) + expectedText(property, outcome, givenReason)
+  if (verdict === 'invalid') return violatedText(property, outcome) + expectedText(property, outcome, said)
   if (isLiveness({ kind })) return livenessPassText(property, constraintQualifier(outcome.target))
   if (isScript({ kind })) return `followed in ${count(length!, 'step')}`
   if (isReachability({ kind }) && outcome.report?.order === 'symbolic') return 'reached'
@@ -211,7 +146,7 @@ const DEPTH_FIRST_END_TEXTS: Partial<typeof SEARCH_END_TEXTS> = {
 }
 
 /** Example: `16,668 states · 32,971 counting repeats · depth 21 · every reachable state · no faults`. */
-const statisticsText = (outcome: ExhaustOutcome, { dot, atMost }: Style): string =>
+export const statisticsText = (outcome: ExhaustOutcome, { dot, atMost }: Style): string =>
   searchPhrases(outcome, atMost).join(` ${dot} `)
 
 /** Describes the extent of the search. Omits timings, so the result is deterministic. */
@@ -245,7 +180,7 @@ function extentPhrases({ report, interrupted, target }: ExhaustOutcome, hasStati
 }
 
 /** The lines shown without `--verbose`: caveats, and anything that a flag requested. */
-function briefLines(outcome: ExhaustOutcome, context: ExhaustContext, style: Style): LabelledLine[] {
+export function briefLines(outcome: ExhaustOutcome, context: ExhaustContext, style: Style): LabelledLine[] {
   const briefLabels = new Set([
     'growth',
     'try',

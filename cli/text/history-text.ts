@@ -83,5 +83,5 @@ function titleOf(part: number, all: number): string {
 }
 
 function wrapped(text: string, width: number, pen: Pen): string[] {
-  return wrapPhrases([phrase(text)], width, pen, { indent: 2 }).map(({ printed }) => printed)
+  return wrapPhrases([phrase(text)], width, pen, { indent: 2, isProse: true }).map(({ printed }) => printed)
 }

@@ -89,7 +89,10 @@ function wrapped(lines: readonly string[], render: Style['render']): string[] {
   return lines.flatMap((line) => {
     const depth = /^ */.exec(line)![0].length
     const indent = /^ *(\d+\.|-) /.test(line) ? 3 : 0
-    const flowed = wrapPhrases([phrase(line.trimStart())], render.width - INDENT.length - depth, pen, { indent })
+    const flowed = wrapPhrases([phrase(line.trimStart())], render.width - INDENT.length - depth, pen, {
+      indent,
+      isProse: true,
+    })
     return flowed.map(({ printed }) => ' '.repeat(depth) + printed)
   })
 }

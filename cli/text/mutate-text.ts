@@ -198,7 +198,7 @@ export function mutateText(
           '',
         ]),
     ...section(
-      'A check fails, but only with an error, or because something no longer happens. Add a property that says what broke',
+      'Caught only by a `sometimes` or an error. Add a property that says what broke',
       withStatus('witness-lost', 'crash'),
     ),
     ...section(`${LEMMA_TITLE}. ${LEMMA_ADVICE}`, withStatus('lemma')),

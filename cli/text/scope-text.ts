@@ -2,15 +2,17 @@
 
 import type { LivenessCut } from '../../explore/exhaustive/index.js'
 import { DEPTH_DEFAULT, schedulerDefault } from '../../explore/index.js'
-import { isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
+import { isQuiescenceProperty, isReachability } from '../../kernel/base/property-kinds/index.js'
 import { isLiveness } from '../../properties/index.js'
 import { ASSERTIONS_HOLD } from '../../properties/internal.js'
 import type { WithUnreached } from '../../runner/causes/index.js'
 import {
   BAIL,
   type CheckContext,
+  type CheckedProperty,
   checkAssumptions,
   isCutByViolation,
+  isPassCutShort,
   isSkipped,
   isSkippedByBail,
   type TargetOutcome,
@@ -43,9 +45,33 @@ import { guidedLines, isGuidedNotable } from './guided-text.js'
 import { neverRanLine, neverRanLines } from './never-ran-text.js'
 import { nextSteps, withAnomaliesStep } from './next-commands.js'
 import { scopeLines } from './scope-lines.js'
+import { hasOnlyCounterexamples } from './sole-failure.js'
 import type { Style } from './style.js'
 
 type ReportContext = CheckContext & FaultTrials & WithUnreached
+
+/** Whether the target has violations, and no verdict that its scope qualifies. */
+export const hasNoPass = (outcome: TargetOutcome): boolean =>
+  hasOnlyCounterexamples(outcome, (property) => isPassCutShort(outcome, property))
+
+/** All that the extent says about targets without a pass: why the others have no verdict. */
+export const endingExtent = (configs: readonly TargetOutcome[], all = configs): Extent => ({
+  scope: [],
+  assumes: [],
+  checked: [],
+  notChecked: endingTexts(configs, all),
+  next: [],
+})
+
+/** Whether these configurations of one suite have violations, and no pass among them. */
+export const haveNoPass = (configs: readonly TargetOutcome[]): boolean =>
+  configs.some(hasNoPass) &&
+  configs.every((each) => hasNoPass(each) || each.properties.every((property) => isOpen(each, property)))
+
+const isOpen = (outcome: TargetOutcome, property: CheckedProperty): boolean =>
+  property.verdict === 'unknown' ||
+  isPassCutShort(outcome, property) ||
+  (isReachability(property) && property.verdict === 'valid')
 
 /**
  * The extent of a target that is reported property by property. Its effort and limits qualify its verdicts, so they are always
@@ -104,12 +130,18 @@ export function targetDetailLines(outcome: TargetOutcome, context: CheckContext,
   return lines.map((line, i) => escapeInvisible(i === 0 ? `Guided search: ${line}` : `  ${line}`))
 }
 
+interface FilesExtentOptions {
+  readonly isOverview: boolean
+  readonly quiet?: boolean | undefined
+  readonly hasFailed?: boolean
+}
+
 /** For the targets that got one line each: the configurations of files, or of the catalogue. */
 export function filesExtent(
   outcomes: readonly TargetOutcome[],
   context: ReportContext,
   style: Style,
-  { isOverview, quiet }: { readonly isOverview: boolean; readonly quiet?: boolean | undefined },
+  { isOverview, quiet, hasFailed }: FilesExtentOptions,
 ): Extent | undefined {
   const configs = outcomes.filter(({ target, properties }) => target.caughtBy === null && !properties.some(isSkipped))
   if (configs.length === 0 || outcomes.some(({ properties }) => properties.some(isSkippedByBail))) return undefined
@@ -117,7 +149,10 @@ export function filesExtent(
   const runs = configs.reduce((sum, each) => sum + each.runs, 0)
   const effort = `${finished === configs.length ? '' : `${finished} of `}${count(configs.length, 'configuration')}${runs === 0 ? '' : `, ${count(runs, 'run')} in all`} (${settingsText(context, configs)})`
   const suites = [...new Set(configs.map(({ target }) => target.suite))]
-  const ofSuites = isOverview ? [] : suites.map((suite) => configs.filter(({ target }) => target.suite === suite))
+  const bySuite = suites.map((suite) => configs.filter(({ target }) => target.suite === suite))
+  const withPasses = hasFailed ? bySuite.filter((own) => !haveNoPass(own)) : bySuite
+  if (withPasses.length === 0) return endingExtent(configs, outcomes)
+  const ofSuites = isOverview ? [] : withPasses
   const forEachSuite = (textsOf: (own: readonly TargetOutcome[]) => readonly string[]): string[] =>
     ofSuites.flatMap((own) =>
       textsOf(own).map((text) => (suites.length === 1 || text === '' ? text : `${own[0]!.target.name}: ${text}`)),

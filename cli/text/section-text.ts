@@ -214,13 +214,13 @@ function plantedText(outcome: TargetOutcome): string {
   if (found === undefined) return `planted bug not checked: '${by}' does not apply in ${configName(target)}`
   if (found.verdict !== 'invalid') return `planted bug not caught by '${by}'${found.reason ? `: ${found.reason}` : ''}`
   if (isScript(found)) return `planted bug caught by '${by}': ${found.reason}`
-  return `planted bug caught by '${by}' (${originText(outcome, found)}, ${configName(target)})${thrownText(found)}`
+  return `planted bug caught by '${by}' (${[...originPhrases(outcome, found), configName(target)].join(', ')})${thrownText(found)}`
 }
 
-/** Example: `5 steps, run 6`. */
-function originText(outcome: TargetOutcome, property: CheckedProperty): string {
+/** Example: `['5 steps', 'run 6']`. */
+function originPhrases(outcome: TargetOutcome, property: CheckedProperty): string[] {
   const trace = outcome.counterexamples.get(property.name)
-  return `${trace ? `${count(trace.steps.length, 'step')}, ` : ''}${runSourceText(outcome, property)}`
+  return [trace && count(trace.steps.length, 'step'), runSourceText(outcome, property)].flatMap((text) => text ?? [])
 }
 
 const mayBeInherited = ({ inherited }: CheckedProperty): boolean => inherited?.status === 'unknown'
@@ -288,7 +288,8 @@ function violationText(outcome: TargetOutcome, property: CheckedProperty): strin
         : 'violated'
   if (isScript(property)) return `${label}: '${propertyTitle(property)}': ${property.reason}${inheritedNote(property)}`
   const why = `${thrownText(property)}${inheritedNote(property)}${because === undefined ? '' : `: ${because}`}`
-  return `${label}: '${propertyTitle(property)}' (${originText(outcome, property)})${why}`
+  const origin = originPhrases(outcome, property).join(', ')
+  return `${label}: '${propertyTitle(property)}'${origin && ` (${origin})`}${why}`
 }
 
 /** One text for each reason. */

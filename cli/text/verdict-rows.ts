@@ -8,6 +8,7 @@ import { outcomeIn, type PropertyOutcome } from '../../runner/summary/index.js'
 import { propertyTitle } from '../../traces/index.js'
 import { escapeInvisible, widthOf } from '../../traces/render/index.js'
 import { missingViolationText } from './expectations.js'
+import type { SaidAbove } from './said-above.js'
 import type { Style } from './style.js'
 import { wrapWords } from './wrap.js'
 
@@ -19,8 +20,7 @@ export interface VerdictSource<Property extends PropertyVerdict> {
   isCutShort?(property: Property): boolean
   /** The verdict with its details. A pass shows them only with `--verbose`. */
   describe(property: Property): string
-  /** The expected violations whose run and reason the report has just shown. */
-  readonly explained?: readonly string[]
+  readonly said?: SaidAbove
 }
 
 /** Minimum number of properties that share one line. */
@@ -51,7 +51,7 @@ export function verdictLines<Property extends PropertyVerdict>(
   source: VerdictSource<Property>,
   style: Style,
 ): string[] {
-  const { target, properties, isCutShort = () => false, explained = [] } = source
+  const { target, properties, isCutShort = () => false, said } = source
   const wordOf = (each: Property): string =>
     isScript(each) ? 'followed' : isReachability(each) ? 'reached' : source.isProved(each) ? 'proved' : 'passed'
   const folded = (alike: Property[], min = FOLDED_MIN): Property[] => (isVerbose() || alike.length < min ? [] : alike)
@@ -68,7 +68,7 @@ export function verdictLines<Property extends PropertyVerdict>(
         folded(unknown.filter((each) => each.reason === reason)),
       )
   const isExplained = (each: Property): boolean =>
-    explained.includes(each.name) &&
+    said?.explained.includes(each.name) === true &&
     outcomeIn(target, each) === 'expected-violation' &&
     each.inherited === undefined &&
     each.reason === undefined
@@ -102,7 +102,7 @@ export function verdictLines<Property extends PropertyVerdict>(
   const limit = hasRefinement ? '; refines covers safety only' : ''
   return [
     ...listed.filter(isFailure).map(rowOf),
-    ...knownLines(known, style),
+    ...knownLines(known, said?.areAllExpected ? 'violated' : 'violated, as expected', style),
     ...listed.filter((each) => !isFailure(each)).map(rowOf),
     ...unknownGroups.flatMap((group) => unknownLine(group, style)),
     ...(cut.length === 0 ? [] : [`${style.neutralMark} ${cut.length} cut short (--verbose lists them)`]),
@@ -110,9 +110,9 @@ export function verdictLines<Property extends PropertyVerdict>(
   ].map((line) => `  ${line}`)
 }
 
-function knownLines(known: readonly PropertyVerdict[], style: Style): string[] {
+function knownLines(known: readonly PropertyVerdict[], verdict: string, style: Style): string[] {
   if (known.length === 0) return []
-  const text = `${known.length} violated, as expected: ${known.map(shownTitle).join(', ')}`
+  const text = `${known.length} ${verdict}: ${known.map(shownTitle).join(', ')}`
   const lines = wrapWords(text, style.render.width - 4)
   return lines.map((line, i) => `${i === 0 ? style.mark('invalid') : ' '} ${line}`)
 }

@@ -1,5 +1,5 @@
 /** Wraps text to the width of the report. */
-import { widthOf } from '../../traces/render/index.js'
+import { splitAroundCode, widthOf } from '../../traces/render/index.js'
 import type { Style } from './style.js'
 
 /** A command follows a label or a bracket, as in `again: npx faultline replay trace.json`. */
@@ -34,12 +34,16 @@ export function fitToWidth(text: string, { render: { width }, isTerminal }: Styl
 export const wrapped = (text: string, { render: { width } }: Pick<Style, 'render'>, margin: number): string[] =>
   wrapWords(text.replace(/\s+/g, ' '), width - margin).map((row) => ' '.repeat(margin) + row)
 
+/** Code stays on one line, even if it is too wide. */
 export function wrapWords(text: string, width: number): string[] {
   const rows: string[] = []
-  for (const word of text.split(' ')) {
+  const words = splitAroundCode(text).flatMap((part) => (part.isCode ? part.text : part.text.split(' ')))
+  for (const word of words) {
     const row = rows.at(-1)
     if (row !== undefined && widthOf(row) + 1 + widthOf(word) <= width) rows[rows.length - 1] = `${row} ${word}`
     else rows.push(word)
   }
   return rows
 }
+
+export const linesText = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('')

@@ -19,7 +19,8 @@ interface Headline {
 
 const NAMED_MAX = 3
 
-export function summaryHeadline(summary: RunSummary): Headline {
+/** @param isExplained Whether the lines just above have said that the only violation is a known one. */
+export function summaryHeadline(summary: RunSummary, isExplained = false): Headline {
   const failed = targetsWith('failed', summary)
   // Known violations get a sentence of their own, so that they do not hide a new one.
   const known = failed.filter((each) => each.violated.length === 0 && each.known.length > 0)
@@ -30,7 +31,7 @@ export function summaryHeadline(summary: RunSummary): Headline {
     ...(fresh.length === 0 ? [] : failedTexts(fresh, summary)),
     ...(known.length === 0
       ? []
-      : [fresh.length === 0 ? onlyKnownText(known) : `Expected: ${violationsText(known, 'known')}.`]),
+      : [fresh.length === 0 ? onlyKnownText(known, isExplained) : `Expected: ${violationsText(known, 'known')}.`]),
     ...(errors.length === 0 ? [] : [`Stopped by an error: ${listed(errors)}.`]),
     ...(undecided.length === 0
       ? []
@@ -59,13 +60,13 @@ export function summaryHeadline(summary: RunSummary): Headline {
 }
 
 /** Example: `Found 4 violations in quorum-store (majority), all known for this design.` */
-function onlyKnownText(targets: readonly TargetSummary[]): string {
+function onlyKnownText(targets: readonly TargetSummary[], isExplained: boolean): string {
   // A planted bug is no design, and a script that cannot be followed is no violation.
   if (targets.some(({ isPlanted, known, scripts }) => isPlanted || known.some((title) => scripts.includes(title))))
     return `Failed: ${violationsText(targets, 'known')}.`
   const titles = targets.flatMap(({ known }) => known)
   const found = `Found ${count(titles.length, 'violation')} in ${listed(labelsOf(targets))}`
-  if (titles.length === 1) return `${found}, known for this design: '${titles[0]}'.`
+  if (titles.length === 1) return `${found}${isExplained ? '' : ', known for this design'}: '${titles[0]}'.`
   return `${found}, all known for ${targets.length === 1 ? 'this design' : 'these designs'}.`
 }
 

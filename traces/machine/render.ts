@@ -63,9 +63,8 @@ export function renderMachineTrace(
   const scene = { ...sceneOf(trace), noted: stepsInNotes(notes) }
   const body = [...machineStepLines(scene, file.steps, width, pen, isSummary), ...stuckLines(scene, file, width, pen)]
   const about = { target: file.machine, reasons: sentencesOf(file), notes }
-  return joinedLines(
-    framedLines({ ...file, ...about, above: [], body, below: [{ label: 'Found', items }], isSummary }, width, pen),
-  )
+  const below = [{ label: 'Found', items }]
+  return joinedLines(framedLines({ ...file, ...about, above: [], body, below, summary: options.summary }, width, pen))
 }
 
 /** The rows leave out where the processes are, which is what tells a deadlock from a run in which all are done. */

@@ -25,8 +25,12 @@ export function footerEntries(scene: Scene, limit: WidthLimit, hint: string | un
   const naming = connection === undefined ? [] : [phrase(`${connection} is a connection (node/restarts.number)`)]
   const more = isSummary ? [] : budgetPhrases(trace)
   return [
-    { label: isFinished(trace) ? IGNORED_TITLE : 'Not delivered', items: undeliveredPhrases(scene, limit, isSummary) },
-    { label: 'Servers', items: [...servers, ...naming] },
+    {
+      label: isFinished(trace) ? IGNORED_TITLE : 'Not delivered',
+      items: undeliveredPhrases(scene, limit, isSummary),
+      isOptional: true,
+    },
+    { label: 'Servers', items: [...servers, ...naming], isOptional: true },
     { label: 'Needs', items: isSummary ? [] : needsPhrases(scene) },
     { label: 'Found', items: [...found, ...more, ...(limit.isCut ? [phrase(hint ?? FULL_VALUES_HINT, 'dim')] : [])] },
   ]

@@ -1,11 +1,10 @@
 /** Renders a counterexample for the terminal: the violation, its steps from top to bottom, and what to change. */
-import { maskData } from '../../kernel/base/secrets/index.js'
 import type { Note } from '../notes.js'
 import type { Trace, TraceStep } from '../trace.js'
 import { diagramLines } from './diagram.js'
 import { reasonsOf } from './explanation.js'
 import { footerEntries } from './footer.js'
-import { entryLines, framedLines, noteEntry } from './frame.js'
+import { framedLines, type SummaryOptions } from './frame.js'
 import { startEntry, variantName } from './header.js'
 import { type Pen, penFor } from './pen.js'
 import { type Scene, sceneOf } from './scene.js'
@@ -19,8 +18,8 @@ export interface RenderOptions {
   readonly width: number
   readonly ascii: boolean
   readonly color: boolean
-  /** Leave out sends, timers, observers and statistics. If a value is cut, `hint` says how to get it. Default: the full text. */
-  readonly summary?: { readonly hint: string } | undefined
+  /** Leave out sends, timers, observers and statistics. Default: the full text. */
+  readonly summary?: SummaryOptions | undefined
 }
 
 /** For text that no terminal shows. */
@@ -39,13 +38,7 @@ export function renderProtocolTrace(trace: Trace, options: RenderOptions, given:
   const above = [startEntry(trace, limit, isSummary)]
   const below = footerEntries(scene, limit, options.summary?.hint)
   const about = { target: variantName(trace), reasons: reasonsOf(trace), notes }
-  return joinedLines(framedLines({ ...trace, ...about, above, body, below, isSummary }, width, pen))
-}
-
-/** Continues a rendered trace with further closing notes. */
-export function renderNotes(notes: readonly Note[], options: RenderOptions): string {
-  const [width, pen] = [Math.max(WIDTH_MIN, options.width), penFor(options)]
-  return joinedLines(maskData(notes).flatMap((note) => entryLines(noteEntry(note), width, pen)))
+  return joinedLines(framedLines({ ...trace, ...about, above, body, below, summary: options.summary }, width, pen))
 }
 
 export interface RenderedSteps {

@@ -1,5 +1,6 @@
 /** Word wrapping for coloured phrases. */
 import { isStepCitation, partsToProse, type SentencePart } from '../explanation/index.js'
+import { splitAroundCode } from './pasted-code.js'
 import type { Pen, Tone } from './pen.js'
 import { graphemes, widthOf } from './text.js'
 
@@ -39,6 +40,8 @@ export interface WrapOptions {
   readonly indent?: number
   /** Columns between phrases. If set, phrases are kept whole where they fit; otherwise they break at spaces. */
   readonly apart?: number
+  /** Whether the phrases are sentences, whose code stays on one line even if it is too wide. */
+  readonly isProse?: boolean
 }
 
 /** Wraps phrases into lines of at most `width` columns. A word wider than a line is split. */
@@ -48,13 +51,15 @@ export function wrapPhrases(
   pen: Pen,
   options: WrapOptions = {},
 ): TextLine[] {
-  const { separator = ';', indent = 0, apart } = options
+  const { separator = ';', indent = 0, apart, isProse } = options
   const gap = apart ?? 1
   const words = phrases.flatMap(({ text, tone }, i) => {
     const whole = pen.clean(text + (i < phrases.length - 1 ? separator : ''))
-    const parts = apart === undefined || widthOf(whole) > width - indent ? splitAtBreaks(whole) : [whole]
-    const fitting = parts.flatMap((part) => (widthOf(part) > width - indent ? part.split(AROUND_QUOTED_KEY) : part))
-    return wordsOf(fitting, tone, Math.max(1, width - indent))
+    return (isProse ? splitAroundCode(whole) : [{ text: whole, isCode: false }]).flatMap((part) => {
+      if (part.isCode) return { text: part.text, tone, width: widthOf(part.text) }
+      const parts = apart === undefined || widthOf(part.text) > width - indent ? splitAtBreaks(part.text) : [part.text]
+      return wordsOf(parts, tone, Math.max(1, width - indent))
+    })
   })
   const lines: Word[][] = []
   let limit = 0
@@ -74,22 +79,17 @@ export function wrapPhrases(
 /** A line never breaks at repeated spaces, because they may be all that tells two values apart. */
 const SINGLE_SPACE = /(?<! ) (?! )/
 
-/** Where an object literal that is too long for a line can break, and still be pasted into a program. */
-const AROUND_QUOTED_KEY = /(?<=\{) (?=')|(?<=':) (?=')/
-
 /** Operators that stay on one line with both operands. */
 const SIGNS: ReadonlySet<string> = new Set(['→', '->', '+', '−', '-', '='])
 
 /**
  * Splits text at the spaces where a line may break. A message stays with its receiver, and a field or flag with its
- * value. Inside brackets, a line breaks only after a comma or before a nested bracket, and never within the quoted key of
- * an object literal, which the reader may have to copy.
+ * value. Inside brackets, a line breaks only after a comma or before a nested bracket.
  */
 function splitAtBreaks(text: string): string[] {
   const found: string[] = []
   let depth = 0
   let before = ''
-  let isQuoted = false
   for (const word of text.trim().split(SINGLE_SPACE)) {
     const isJoined =
       SIGNS.has(before) || SIGNS.has(word) || /.(→|->)./.test(word) || /^(…|\.\.\.|\+\d+|--[a-z]+|step)$/.test(before)
@@ -97,12 +97,11 @@ function splitAtBreaks(text: string): string[] {
     const last = found.at(-1)
     if (
       last !== undefined &&
-      (isJoined || isQuoted || isTrailingEllipsis || (depth > 0 && !before.endsWith(',') && !/^[[{]/.test(word)))
+      (isJoined || isTrailingEllipsis || (depth > 0 && !before.endsWith(',') && !/^[[{]/.test(word)))
     )
       found[found.length - 1] = `${last} ${word}`
     else found.push(word)
     depth = Math.max(0, depth + (word.match(/[([{]/g)?.length ?? 0) - (word.match(/[)\]}]/g)?.length ?? 0))
-    isQuoted = (isQuoted || (before === '{' && word.startsWith("'"))) && !/.'\W*$/.test(word)
     before = word
   }
   return found

@@ -23,6 +23,9 @@ export function formatFix(
   return `Set ${changes.join(', ')}${named}. Rechecked in the same scenario: ${formatBound(bound, violationSteps)}.${cost}`
 }
 
+/** The text of a fix without the number of the run that failed before, which only a verbose report gives. */
+export const withoutRunNumber = (text: string): string => text.replace(/ \(run \d+ failed before\)/, '')
+
 export function formatRejections(suite: Suite, failing: object, rejected: readonly RejectedRemedy[]): string[] {
   return rejected.map(({ patch, reason }) => {
     const changes = listChanges(suite, failing, patch).map(({ to }) => to)

@@ -2,9 +2,8 @@
 import { reportError } from '../../../cli/report-error.js'
 import { CheckReport } from '../../../cli/text/check-report.js'
 import { runsToDraw } from '../../../cli/text/counterexample-text.js'
-import { exhaustText } from '../../../cli/text/exhaust-text.js'
+import { exhaustReport } from '../../../cli/text/exhaust-report.js'
 import { styleOf } from '../../../cli/text/style.js'
-import { closingText } from '../../../cli/text/summary-text.js'
 import { LineWatch } from '../../../runner/causes/index.js'
 import { detailsForDiagram, runCheck, type TargetOutcome } from '../../../runner/check/index.js'
 import { type ExhaustOutcome, runExhaust } from '../../../runner/exhaust/index.js'
@@ -61,7 +60,7 @@ async function exhaust(request: RunRequest, pool: WorkerPool, send: Send): Promi
     ({ name }, found) => runsToDraw(found)[0]?.names[0] === name,
   )
   const style = styleOf(flags)
-  const text = `${exhaustText(outcome, context, style, flags)}\n${closingText(summary, style)}`
+  const text = exhaustReport({ outcome, context, summary }, style, flags)
   return { summary, outcomes: [outcome], text }
 }
 
