@@ -38,7 +38,7 @@ export function checkEnding(
     passes: outcomes.length === 1 ? passesText(outcomes[0]!, drawn!, context, style) : '',
     remarks: savedText(true),
     warnings: savedText(false) + warningsText(outcomes, style),
-    others: othersOf(outcomes, drawn!),
+    others: world ? undefined : othersOf(outcomes, drawn!),
     isCutShort: outcomes.some(
       (each) => hasUnfinished(each) || each.properties.some((property) => isPassCutShort(each, property)),
     ),

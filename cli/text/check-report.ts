@@ -23,6 +23,7 @@ import { checkEnding } from './check-ending.js'
 import { targetLines } from './check-text.js'
 import { CounterexampleStream } from './counterexample-stream.js'
 import { type Extent, extentLines } from './extent-text.js'
+import { isGuidedNotable } from './guided-text.js'
 import { catalogueLines } from './overview-text.js'
 import { checkFilesText, fileHeading } from './project-text.js'
 import { endingExtent, filesExtent, hasNoPass, targetDetailLines, targetExtent } from './scope-text.js'
@@ -68,7 +69,7 @@ export class CheckReport {
     const hasMore =
       others.length > 0 ||
       scripts !== '' ||
-      outcomes.some((each) => each.guided?.growth !== undefined || each.error !== undefined) ||
+      outcomes.some((each) => isGuidedNotable(each, context) || each.error !== undefined) ||
       outcomes.some((each) => isOtherWorld(each) || uncountedFailuresOf(each).length > 0)
     if (!hasMore && isSoleFailure(outcomes, summary, diagram?.drawn))
       return remaining + soleFailureText(checkEnding(outcomes, summary, diagram!, context, this.style))

@@ -2,6 +2,7 @@
 import type { GuidedOutput } from '../../runner/check/guided/index.js'
 import type { CheckContext, TargetOutcome } from '../../runner/check/index.js'
 import { guidedCommand } from '../../runner/check/wording/index.js'
+import { isVerbose } from '../../runner/platform/index.js'
 import { count, withCommas } from '../../traces/render/index.js'
 
 /**
@@ -19,10 +20,12 @@ export function guidedLines(outcome: TargetOutcome, context: CheckContext): stri
   return [summaryText(guided), ...growthTable(guided), ...(again === undefined ? [] : [again])]
 }
 
-export const isGuidedNotable = ({ guided, properties }: TargetOutcome): boolean =>
+/** Which search found a violation matters only to a reader who has asked for that search, or for every detail. */
+export const isGuidedNotable = ({ guided, properties }: TargetOutcome, context: CheckContext): boolean =>
   guided?.growth !== undefined ||
   guided?.end === 'stopped' ||
-  properties.some((property) => property.guided !== undefined && property.verdict === 'invalid')
+  ((isVerbose() || context.guided?.isRequested === true) &&
+    properties.some((property) => property.guided !== undefined && property.verdict === 'invalid'))
 
 function summaryText({ steps, rollouts, searches, cells, reason }: GuidedOutput): string {
   const work = `${count(steps, 'step')} in ${count(rollouts, 'rollout')}`

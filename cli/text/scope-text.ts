@@ -125,7 +125,8 @@ function cutRuns(outcomes: readonly TargetOutcome[], { depth }: CheckContext): s
 /** The statistics of `--verbose`, or else those of a guided search that is worth a mention. */
 export function targetDetailLines(outcome: TargetOutcome, context: CheckContext, style: Style): string[] {
   if (isVerbose()) return coverageLines(outcome, context, style)
-  const isShown = isGuidedNotable(outcome) || (outcome.guided?.end === 'skipped' && context.guided?.isRequested)
+  const isShown =
+    isGuidedNotable(outcome, context) || (outcome.guided?.end === 'skipped' && context.guided?.isRequested)
   const lines = isShown ? guidedLines(outcome, context) : []
   return lines.map((line, i) => escapeInvisible(i === 0 ? `Guided search: ${line}` : `  ${line}`))
 }
@@ -231,7 +232,7 @@ function effortText(outcome: TargetOutcome, context: CheckContext): string {
   const seeded = [
     ...(runs === 0 ? [] : [count(runs, 'run')]),
     ...(continued === 0 ? [] : [`${count(continued, 'run')} continued fairly`]),
-    ...(lateRuns === 0 ? [] : [`${count(lateRuns, 'run')} with late messages`]),
+    ...(lateRuns === 0 ? [] : [`${count(lateRuns, 'run')} with long delays`]),
     ...(guided?.steps ? [count(guided.steps, 'guided step')] : []),
   ]
   return [

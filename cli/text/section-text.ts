@@ -198,7 +198,7 @@ function adviceLines({ outcome, isDrawn }: Row, context: CheckContext): string[]
   const [run] = isDrawn ? [] : unexpectedRuns(outcome)
   const replay = run && replayHint(run.names, context.files.get(outcome))
   const guided =
-    isGuidedNotable(outcome) &&
+    isGuidedNotable(outcome, context) &&
     outcome.guided!.steps > 0 &&
     (isVerbose() || outcome.guided?.growth !== undefined || isDrawn)
   return [

@@ -25,15 +25,14 @@ export function closingText(summary: RunSummary, style: Style, advice: readonly 
 }
 
 /**
- * The conclusion below the diagram of the only failure. Its notes share their lines, to save room.
+ * The conclusion below the diagram of the only failure.
  * @param title Replaces the title of the summary.
  */
 export function briefClosingText(summary: RunSummary, style: Style, advice: readonly string[], title?: string): string {
   // That a check was quick qualifies its passes, and takes nothing from a counterexample.
   const { isQuick: _, ...unqualified } = summary
   const headline = summaryHeadline(unqualified, true)
-  const notes = [...headline.notes, ...advice]
-  return conclusionText(summary, [title ?? headline.title, ...(notes.length === 0 ? [] : [notes.join(' ')])], style)
+  return conclusionText(summary, [title ?? headline.title, ...headline.notes, ...advice], style)
 }
 
 function conclusionText({ status }: RunSummary, paragraphs: readonly string[], style: Style): string {

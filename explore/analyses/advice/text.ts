@@ -20,7 +20,7 @@ export function formatFix(
   const list = (lead: string, names: readonly string[]): string =>
     names.length === 0 ? '' : ` ${lead} ${names.map((name) => `'${findTitle(suite.properties, name)}'`).join(', ')}.`
   const cost = list('This gives up', breaks) + list('The suite expects it to break', mayBreak)
-  return `Set ${changes.join(', ')}${named}. Rechecked in the same scenario: ${formatBound(bound, violationSteps)}.${cost}`
+  return `Set ${changes.join(', ')}${named}. Rechecked with nothing else changed: ${formatBound(bound, violationSteps)}.${cost}`
 }
 
 /** The text of a fix without the number of the run that failed before, which only a verbose report gives. */
