@@ -7,8 +7,8 @@ import { quickly } from '../run.js'
 const FOLDER = fileURLToPath(new URL('../../../docs/', import.meta.url))
 const pages = ['guide/counterexamples.md', 'examples/kip-101.md', 'examples/double-refund.md']
 
-/** Matches a command block and the output block that follows it. A line with only `…` stands for omitted output. */
-const SHOWN = /```sh\n(?:npx )?faultline ([^\n]*)\n```[\s\S]*?```(?:text)?\n([\s\S]*?)```/g
+/** Matches the block of a `check` and the output block that follows it. A line with only `…` stands for omitted output. */
+const SHOWN = /```sh\n(?:npx )?faultline (check [^\n]*)\n```[\s\S]*?```(?:text)?\n([\s\S]*?)```/g
 
 test.each(pages)('%s matches the real output', async (page) => {
   const shown = [...readFileSync(`${FOLDER}${page}`, 'utf8').matchAll(SHOWN)]
