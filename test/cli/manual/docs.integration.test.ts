@@ -54,7 +54,8 @@ test('vitest: the tests have the names that the page shows, and a failing one pr
 }, async () => {
   const cwd = project(VITEST)
   const { stdout, stderr } = await vitest(cwd, './suite', './told', '--reporter=verbose')
-  const [names, shown] = blocks(VITEST, 'text').map((text) => text.trim())
+  // The first output on the page is that of `check`.
+  const [, names, shown] = blocks(VITEST, 'text').map((text) => text.trim())
   for (const name of names!.split('\n')) expect(stdout).toContain(`✓ suite.test.ts > ${name}`)
   expect(stdout).toMatch(/Tests +2 failed \| 6 passed \| 2 skipped/)
   const general = (line: string) => line.replace(/--path \d+/, '--path n')
