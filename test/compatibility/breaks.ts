@@ -1,7 +1,7 @@
 /** The deliberate breaks since the release whose manual the snapshot holds. Each one must gain users something. */
 
 export interface Break {
-  /** Words that begin its step in docs/reference/upgrading.md, in bold. */
+  /** Words that begin its step in CHANGELOG.md, in bold. */
   readonly upgrade: string
   /** The step as edits of the snapshot's programs, after which they must behave as recorded. */
   readonly edits?: readonly (readonly [project: string, file: string, before: string, after: string])[]

@@ -52,7 +52,7 @@ test('the slower commands, the scripts and the tests keep their exit codes too',
 })
 
 test('each deliberate break concerns the snapshot, and has its upgrade step', () => {
-  for (const { upgrade } of BREAKS) expect(read('docs/reference/upgrading.md')).toContain(`**${upgrade}`)
+  for (const { upgrade } of BREAKS) expect(read('CHANGELOG.md')).toContain(`**${upgrade}`)
   expect(Object.keys(changed).filter((key) => !(key in manual.facts))).toEqual([])
   for (const [project, file, before] of edits)
     expect(manual.projects.find(({ name }) => name === project)?.files[file], `${project}: ${file}`).toContain(before)
