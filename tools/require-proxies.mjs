@@ -1,4 +1,5 @@
-// Generates ES modules that load a dependency with `require`, to shorten start-up. CONTRIBUTING.md has the measurements.
+// Generates ES modules that load a dependency with `require`, to shorten start-up.
+// docs/internals/testing.md says how to measure whether that still pays.
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { basename, dirname, join, relative } from 'node:path'
