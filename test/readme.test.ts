@@ -1,4 +1,4 @@
-/** Checks that the README and the generated table of models match the catalogue. */
+/** Checks that the README and the generated table of models match the catalogue, and that the README stays short. */
 import { readFileSync } from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
@@ -50,8 +50,12 @@ test("the README's bugs are rows of the full list", () => {
   expect(bugs).toEqual(expect.arrayContaining(bugsIn(readme)))
 })
 
-test('the scripts that the README runs are tested', () => {
-  const scripts = [...readme.matchAll(/npx tsx (examples\/[\w-]+\.ts)/g)]
+test('the README has at most 1,400 words', () => {
+  expect(readme.trim().split(/\s+/).length).toBeLessThanOrEqual(1_400)
+})
+
+test('the scripts that the architecture page runs are tested', () => {
+  const scripts = [...read('docs/internals/architecture.md').matchAll(/npx tsx (examples\/[\w-]+\.ts)/g)]
   expect(scripts).not.toEqual([])
   for (const [, file] of scripts) expect(read('examples/scripts.integration.test.ts')).toContain(`tsx('${file}'`)
 })
