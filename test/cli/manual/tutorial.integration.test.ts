@@ -2,27 +2,17 @@
  * Follows the tutorial and the README in order: writes each file, applies each edit and runs each command, whether it is in a
  * shell block, a workflow or a sentence.
  */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { marked, type Token, type Tokens } from 'marked'
 import { parse } from 'shell-quote'
 import { expect, test } from 'vitest'
 import { opened } from '../../viewer/browser.js'
 import { blocks, createProject, read, vitest } from '../docs-project.js'
-import { type Ended, faultline, folder, LONG, quickly } from '../run.js'
+import { type Ended, faultline, LONG, quickly } from '../run.js'
 
 /** These build or install the package, as the tests in test/package/ and start.integration.test.ts do. */
 const INSTALLS = /^(npm ci( && npm start)?|npm test|npm pack|npm install|(npm install|pnpm add|yarn add) .*)$/
-/** These need a checkout. The tests of the site and of examples/ run them. */
-const IN_CHECKOUT = /^(npm run site|npx tsx examples\/\S+)$/
-/** These take minutes. A time limit shortens them, and changes nothing else. */
-const LENGTHY = /^faultline (check|claims.*|systems .*|check .* --runs 50000)$/
-/** What the placeholders `<file>` and `<folder>` stand for. */
-const READERS_FILES = {
-  'history.jsonl':
-    '{"process":0,"type":"invoke","f":"write","value":1}\n{"process":0,"type":"ok","f":"write","value":1}\n',
-  'redis.conf': 'appendonly yes\nappendfsync always\n',
-}
 
 type Step = { readonly command: string; output?: string } | { readonly diff: string }
 
@@ -51,34 +41,12 @@ function stepsOf(markdown: string, subcommands: readonly string[]): Step[] {
   return steps
 }
 
-/** A separate project, because the check that `init --service` writes cannot run until the reader has filled it in. */
-function serviceProject(entry: string): string {
-  const cwd = folder()
-  mkdirSync(dirname(join(cwd, entry)), { recursive: true })
-  writeFileSync(join(cwd, 'package.json'), '{"type":"module"}')
-  writeFileSync(join(cwd, entry), "import { createServer } from 'node:http'\ncreateServer().listen(3000)\n")
-  return cwd
-}
-
-function readersFolder(): string {
-  const path = folder()
-  for (const [name, text] of Object.entries(READERS_FILES)) writeFileSync(join(path, name), text)
-  return path
-}
-
 function runCommand(command: string, cwd: string): Promise<Ended> {
-  const line = command
-    .replace(/^(npx|pnpm exec) /, '')
-    .replace(/<(file|folder)>/, (_, kind) => join(readersFolder(), kind === 'file' ? 'history.jsonl' : ''))
+  const line = command.replace(/^(npx|pnpm exec) /, '')
   if (line === 'vitest run') return vitest(cwd)
-  const [program, ...args] = parse(LENGTHY.test(line) ? `${line} --time-limit 5s` : line) as string[]
+  const [program, ...args] = parse(line) as string[]
   expect(program, command).toBe('faultline')
-  return faultline(args, {
-    cwd: args.includes('--service') ? serviceProject(args.at(-1)!) : cwd,
-    ...LONG,
-    // The explorer serves until it is interrupted.
-    meanwhile: (child) => args[0] === 'explore' && child.stdout!.once('data', () => child.kill('SIGINT')),
-  })
+  return faultline(args, { cwd, ...LONG })
 }
 
 const subcommands = async () =>
@@ -103,7 +71,7 @@ test('the page of the tutorial shows the copy in flight', async () => {
 
 for (const [page, outputCount] of [
   ['docs/guide/tutorial.md', 5],
-  ['README.md', 4],
+  ['README.md', 3],
 ] as const)
   test(`every command of ${page} runs, and prints what the page shows`, {
     timeout: 3 * LONG.testMs,
@@ -121,7 +89,7 @@ for (const [page, outputCount] of [
         writeFileSync(model, source.replace(before!, after!))
         isFixed = true
       } else if (step.command.startsWith('cd ')) cwd = join(cwd, step.command.slice('cd '.length))
-      else if (!INSTALLS.test(step.command) && !IN_CHECKOUT.test(step.command)) {
+      else if (!INSTALLS.test(step.command)) {
         const { command, output = '' } = step
         const { code, stdout, stderr } = await runCommand(command, cwd)
         // The starter that `init` writes is correct.
