@@ -99,3 +99,18 @@ test('the table of shipped protocols names each protocol of the catalogue once',
 test('the changelog has an entry for the present version', () => {
   expect(read('CHANGELOG.md')).toContain(`\n## ${JSON.parse(read('package.json')).version}\n`)
 })
+
+/** Generated pages are for look-up, and the internals are for contributors. */
+const NOT_WRITTEN_FOR_USERS = /^docs\/(reference\/(api\/|command-line\.md)|real-systems\/systems\/|internals\/)/
+
+/** Counts as `wc -w` does, code included. */
+const wordsIn = (paths: readonly string[]) => paths.flatMap((path) => read(path).match(/\S+/g) ?? []).length
+
+// A new feature pays for its words: drop a topic that a message explains, and never raise these limits.
+test('the guide has twelve pages and at most 21,000 words, and the written manual at most 75,000', () => {
+  const written = pages.filter((page) => page.startsWith('docs/') && !NOT_WRITTEN_FOR_USERS.test(page))
+  const guide = written.filter((page) => page.startsWith('docs/guide/'))
+  expect(guide).toHaveLength(12)
+  expect(wordsIn(guide)).toBeLessThanOrEqual(21_000)
+  expect(wordsIn(written)).toBeLessThanOrEqual(75_000)
+})
