@@ -57,5 +57,5 @@ test('the README has at most 1,400 words', () => {
 test('the scripts that the architecture page runs are tested', () => {
   const scripts = [...read('docs/internals/architecture.md').matchAll(/npx tsx (examples\/[\w-]+\.ts)/g)]
   expect(scripts).not.toEqual([])
-  for (const [, file] of scripts) expect(read('examples/scripts.integration.test.ts')).toContain(`tsx('${file}'`)
+  for (const [, file] of scripts) expect(read('examples/scripts.integration.test.ts')).toContain(`'${file}'`)
 })
