@@ -1,4 +1,4 @@
-// Writes the generated pages: the API reference, the tables of budgets, the command line, contracts and models, and each audited system.
+// Writes the generated pages: the API reference, the tables of the command line, contracts and models, and each audited system.
 // `layers` is the tables of the architecture page, with the linter's import rules.
 // Arguments name the only pages to write: `npm run docs -- models mysql`.
 import { execFileSync } from 'node:child_process'
@@ -11,20 +11,11 @@ const linked = readFileSync(at('docs/real-systems/audit.md'), 'utf8').matchAll(/
 const names =
   process.argv.length > 2
     ? process.argv.slice(2)
-    : [
-        'api-reference',
-        'budgets',
-        'command-line',
-        'contracts',
-        'layers',
-        'models',
-        ...[...linked].map(([, name]) => name),
-      ]
+    : ['api-reference', 'command-line', 'contracts', 'layers', 'models', ...[...linked].map(([, name]) => name)]
 
 /** Returns the page's path, followed by the script that prints the page and its arguments. */
 function generatorOf(name) {
   if (name === 'command-line') return ['docs/reference/command-line.md', 'tools/command-line.mjs']
-  if (name === 'budgets') return ['docs/guide/searching-further.md', 'tools/budgets.mjs']
   if (name === 'contracts') return ['docs/guide/contracts.md', 'tools/contract-fields.mjs']
   if (name === 'models') return ['models/README.md', 'dist/cli/main.js', 'list', '--markdown']
   return [`docs/real-systems/systems/${name}.md`, 'dist/cli/main.js', 'audit', name, '--markdown']

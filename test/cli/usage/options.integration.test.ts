@@ -118,8 +118,3 @@ test('the tables of the manual are up to date', async () => {
   expect(code, stderr).toBe(0)
   expect(readFileSync(at('docs/reference/command-line.md'), 'utf8'), 'run `npm run docs -- command-line`').toBe(stdout)
 })
-
-test('the table of budgets in the manual is that of the planner', async () => {
-  const { stdout } = await run(process.execPath, [at('tools/budgets.mjs')])
-  expect(readFileSync(at('docs/guide/searching-further.md'), 'utf8'), 'run `npm run docs -- budgets`').toBe(stdout)
-})
