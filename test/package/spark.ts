@@ -73,7 +73,10 @@ export function describeSpark(top: string, project: string): void {
   const env = { NO_COLOR: '1', SPARK_HOME: home, GATE: gate, JAVA_TOOL_OPTIONS: QUICK_JVM }
   const sh = (command: string, meanwhile?: (child: ChildProcess) => void): Promise<Ended> =>
     run('bash', ['-c', command], { cwd, env, hangMs: HANG_MS, ...(meanwhile && { meanwhile }) })
-  const commands = blocks(PAGE, 'sh').flatMap((block) => block.trim().split('\n'))
+  // The first two blocks are those on shards, which scaling-out.ts runs.
+  const commands = blocks(PAGE, 'sh')
+    .slice(2)
+    .flatMap((block) => block.trim().split('\n'))
   const documented = (start: string): string => commands.find((line) => line.startsWith(`npx faultline ${start}`))!
 
   /** Calls `interfere` while the gate blocks a job, and verifies that no process outlives the command. */
@@ -145,7 +148,7 @@ export function describeSpark(top: string, project: string): void {
     test('history prints what the page shows, and the file of the worst key fails again', async () => {
       const { code, stdout, stderr } = await sh(documented('spark history events'))
       expect({ code, stderr }).toEqual({ code: 1, stderr: '' })
-      expect(stdout).toContain(blocks(PAGE, 'text')[0]!.trimEnd())
+      expect(stdout).toContain(blocks(PAGE, 'text')[1]!.trimEnd())
       expect(readFileSync(join(cwd, 'keys.html'), 'utf8')).toContain('1 of 2 keys is not linearizable')
       expect((await sh('npx faultline history faultline-traces/key-x.jsonl')).code).toBe(1)
     })
