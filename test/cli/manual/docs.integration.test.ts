@@ -18,18 +18,14 @@ const withCode = [...pages, 'README.md'].filter((page) => blocks(page, 'ts').len
 
 const MISTAKES = 'docs/guide/mistakes.md'
 const NOTATIONS = 'docs/guide/protocols.md'
-const VARIANTS = 'docs/guide/variants.md'
 const VITEST = 'docs/guide/running-checks.md'
 const FAST_CHECK = 'docs/topics/fast-check.md'
 /** The model that the pages on Vitest and fast-check build on. */
 const COUNTER = blocks('docs/guide/running-checks.md', 'ts')[0]!
-/** The README's variant, which the page on variants explains. */
-const FAST_READ = blocks('README.md', 'ts').find((block) => block.startsWith('// fast-read.ts'))!
 
 function project(page: string, cwd = folder()): string {
   createProject(page, cwd)
   if (page === VITEST || page === FAST_CHECK) writeFileSync(join(cwd, 'counter.ts'), COUNTER)
-  if (page === VARIANTS) writeFileSync(join(cwd, 'fast-read.ts'), FAST_READ)
   // The suite is re-exported by a file other than the one that creates it.
   if (page === VITEST) writeFileSync(join(cwd, 'told.ts'), "export { countingSuite } from './counter.js'\n")
   return cwd
