@@ -2,6 +2,7 @@
 import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
+import { blocksOf } from '../cli/markdown.js'
 import { type Ended, filesIn, LONG } from '../cli/run.js'
 
 export interface Installation {
@@ -12,11 +13,6 @@ export interface Installation {
 }
 
 const read = (...path: string[]): string => readFileSync(join(...path), 'utf8')
-const blocksOf = (page: string) =>
-  [...page.matchAll(/^```(\w+)(?: playground)?\n([\s\S]*?)^```/gm)].map(([, language, text]) => ({
-    language,
-    text: text!,
-  }))
 
 /** Returns the first counterexample, from its heading to the end of its diagram. */
 function diagramIn(output: string): string {

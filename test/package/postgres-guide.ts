@@ -2,15 +2,11 @@
 import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterAll, describe, expect, test } from 'vitest'
+import { blocksOf, sectionOf } from '../cli/markdown.js'
 import { LONG } from '../cli/run.js'
 import type { Installation } from './async-guide.js'
 
 const read = (...path: string[]): string => readFileSync(join(...path), 'utf8')
-const blocksOf = (page: string) =>
-  [...page.matchAll(/^```(\w+)(?: playground)?\n([\s\S]*?)^```/gm)].map(([, language, text]) => ({
-    language,
-    text: text!,
-  }))
 const withoutVersion = (text: string): string => text.replace(/PostgreSQL [\d.]+/, 'PostgreSQL')
 
 export function describePostgresGuide({ app, sh, install }: Installation): void {
@@ -43,7 +39,8 @@ export function describePostgresGuide({ app, sh, install }: Installation): void 
     test('each command ends as described, and the lost update fits in 30 lines', async () => {
       mkdirSync(parent)
       let [cwd, printed] = [parent, '']
-      for (const { language, text } of blocksOf(read(app, 'node_modules/faultline/docs/real-code/databases.md'))) {
+      const page = read(app, 'node_modules/faultline/docs/real-code/databases.md')
+      for (const { language, text } of blocksOf(sectionOf(page, 'Code against a real PostgreSQL'))) {
         if (language === 'typescript') {
           const [, name, code] = /^\/\/ (\S+)\n([\s\S]*)/.exec(text)!
           for (const part of code!.split('// …\n')) expect(read(shop, name!)).toContain(part)

@@ -9,7 +9,8 @@ import { expectWakeable } from '../../programs/simulation/servers/redis/command-
 import { RespLink } from '../../programs/simulation/servers/redis/resp-link.js'
 import { finallyHolds } from '../../properties/index.js'
 import { RedisProcess, Supervisor, startOnFreePort } from '../../systems/servers/index.js'
-import { blocks, createProject, REPOSITORY } from '../cli/docs-project.js'
+import { createLinkedProject, REPOSITORY, read } from '../cli/docs-project.js'
+import { blocksOf, sectionOf } from '../cli/markdown.js'
 import { faultline, LONG } from '../cli/run.js'
 import { tries } from '../thorough.js'
 import { fieldIn, observedValues, searchSimulation } from './inline-program.js'
@@ -276,15 +277,16 @@ describe('ioredis without resending leaves a command pending when its connection
 })
 
 test('the guide finds its race, and proves the fix', { tags: ['long'], timeout: LONG.testMs }, async () => {
-  const page = 'docs/real-code/databases.md'
-  const cwd = createProject(page)
+  const section = blocksOf(sectionOf(read('docs/real-code/databases.md'), 'Code against a real Redis'))
+  const blocks = (wanted: string) => section.filter(({ language }) => language === wanted).map(({ text }) => text)
+  const cwd = createLinkedProject()
   symlinkSync(join(REPOSITORY, 'node_modules/ioredis'), join(cwd, 'node_modules/ioredis'))
-  for (const block of blocks(page, 'typescript')) writeFileSync(join(cwd, /^\/\/ (\S+)/.exec(block)![1]!), block)
-  const commands = blocks(page, 'sh').map((block) => block.trim())
+  for (const block of blocks('typescript')) writeFileSync(join(cwd, /^\/\/ (\S+)/.exec(block)![1]!), block)
+  const commands = blocks('sh').map((block) => block.trim())
   const run = (line: string) => faultline([...line.split(' ').slice(2), '--workers', '1'], { cwd, ...LONG })
   const found = await run(commands[0]!)
   expect(found.code).toBe(1)
-  for (const line of blocks(page, 'text')[0]!.trim().split('\n')) expect(found.stdout).toContain(line)
+  for (const line of blocks('text')[0]!.trim().split('\n')) expect(found.stdout).toContain(line)
   expect(found.stdout).toMatch(/GET stock → 1 +stock.ts:10/)
   expect((await run(commands[1]!)).code).toBe(0)
 })
