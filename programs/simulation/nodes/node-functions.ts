@@ -2,6 +2,7 @@
 import type { ProgramBundle } from '../sandbox/bundle.js'
 import { Opaque, type Scope, scopesOf } from './closure-scopes.js'
 
+/** Each function costs a read through the inspector. The states of a service with more are not merged, which is slower but sound. */
 const FUNCTIONS_MAX = 64
 const NATIVE = /\{\s*\[native code\]\s*\}$/
 /** Matches source that can keep state outside its closure: private fields, globals and eval. */

@@ -1,4 +1,8 @@
-/** Describes the state that idle sessions hold. */
+/**
+ * Describes the state that idle sessions hold. Two states of the server merge only if no transaction is open, and both this
+ * description and the data are equal. The data includes the sequences and the physical order of rows, which a query can observe.
+ * States never merge while a session may hold what cannot be read, such as a temporary table or a held cursor.
+ */
 import { afterReady, type Backend, resultRowsOf } from './backend.js'
 import { OWN_SCHEMA } from './instrumentation.js'
 import type { DatabaseDump } from './observer.js'

@@ -68,7 +68,10 @@ const translateIds = (name: string, type: string): string =>
 const REAL_XID = `case when $1::text::int8 < ${XID_START / 2} then $1
   else ($1::text::int8 - coalesce(${XID_START} - pg_sequence_last_value('${FIRST_XID}'), 0))::text::xid end`
 
-/** Transaction ids count from the first use in a run. Rows that are older look frozen. */
+/**
+ * Real transaction ids keep growing across resets, so they would differ between replays. A program sees them count from
+ * `XID_START` at their first use in a run. Older rows look frozen: their `xmin` is `FROZEN_XID`.
+ */
 const IDS = `
   create function ${OWN_SCHEMA}.translate_xids(ids text) returns text language sql stable as $$
     select string_agg(case when part[1] in (':', ',') then part[1]

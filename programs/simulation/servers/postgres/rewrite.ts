@@ -11,7 +11,10 @@ const PLPGSQL_BLOCK = /^do ?(language (plpgsql|'') ?)?\$.*\$( ?language (plpgsql
 
 export const isInstrumentedBlock = ({ code }: PostgresStatement): boolean => PLPGSQL_BLOCK.test(code)
 
-/** The value of `pg_backend_pid()` on a connection. */
+/**
+ * The value of `pg_backend_pid()` on a connection. The real process differs between replays, so the value comes from the
+ * connection's name. It is never 1, which is the id that the handshake and notifications show to every driver.
+ */
 export const processIdOf = (connection: string): number =>
   2 + Number.parseInt(hash('sha256', connection).slice(0, 7), 16)
 

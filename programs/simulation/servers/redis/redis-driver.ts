@@ -1,6 +1,9 @@
 /**
  * Operates a private Redis server, one input at a time. The server does nothing by itself: timeouts of blocking commands
  * and expiries happen when the simulation says so.
+ *
+ * Two states merge only if no transaction is open, and they have equal keys, expiries, cached scripts, subscriptions, watched
+ * keys and blocked commands.
  */
 
 import { parseResp, parseRespValues, wordsOfCommand } from '../../guest/environment/resp.js'

@@ -1,4 +1,7 @@
-/** What Faultline knows about a migration tool. It follows the tool's defaults, on an empty database. */
+/**
+ * What Faultline knows about a migration tool. It follows the tool's defaults, on an empty database. The tool's order and
+ * transactions are kept because they can change the schema. Where they cannot be reproduced, the folder is refused.
+ */
 import type { MigrationFolder } from './folder.js'
 import type { MigrationScript } from './steps.js'
 
