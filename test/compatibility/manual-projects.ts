@@ -9,7 +9,7 @@ import type { Command, Project, Step } from './manual.js'
 type Files = Record<string, string>
 
 /** Their programs need a server or another language. `real-code.integration.test.ts` runs such programs. */
-const NEEDS_SERVER = /real-code\/(implementations|postgresql|redis|web-services)\.md$/
+const NEEDS_SERVER = /real-code\/(databases|implementations|web-services)\.md$/
 /** The commands that run a program in seconds, whatever the machine's memory. */
 const RECORDED = /^(?:npx )?faultline (check|exhaust|history) (?!.*--memory-limit)/
 
