@@ -86,7 +86,7 @@ export function describeAsyncGuide({ app, sh, install }: Installation): void {
       const expected = diagramIn(outputs.get('npx faultline check checkout.check.ts --config buggy')!)
       const output = outputs.get('npx vitest run checkout')!
       expect(diagramIn(output)).toBe(expected)
-      expect(output.match(/ FAIL .*/g)).toEqual([expect.stringContaining('buggy'), expect.stringContaining('buggy')])
+      expect(output.match(/ FAIL .*/g)).toEqual([expect.stringContaining('buggy')])
     })
 
     test('the traces are identical on one and two workers', async () => {
