@@ -39,9 +39,9 @@ export const pipelinesDescriptions: Descriptions = {
     },
     differs:
       "The first configuration, `tombstones`, passes because a deleted row keeps its version. Neither Debezium's " +
-      'JDBC sink nor a copy-on-write table of Hudi does that. Their merge rules are those of `overwrite` and ' +
-      "`versions`, but the late write of a crashed writer is this model's assumption, and is not taken from their " +
-      'documents.',
+      'JDBC sink nor a copy-on-write table of Hudi does that. They are represented by `fenced` and ' +
+      "`fenced-versions`, because they write in transactions or commits. A crashed writer's late write, as in " +
+      '`overwrite` and `versions`, needs a sink whose statements commit by themselves.',
     leftOut:
       'the initial snapshot; partial updates, changes of a key or the schema, and repeated values or versions; ' +
       'transactions of the source; several partitions or writers; the removal of old tombstones; a batch that is ' +

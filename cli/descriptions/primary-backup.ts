@@ -49,8 +49,8 @@ export const primaryBackupDescriptions: Descriptions = {
   },
   'kafka-replication': {
     differs:
-      'Before transaction.version=2, a leader with no record from a producer accepts any sequence number; here it ' +
-      'accepts only the first.',
+      'Outside transactions, a leader with no record from a producer accepts any sequence number, so a second batch ' +
+      'can be stored while the first is refused until it expires (KAFKA-15591). Here it accepts only the first.',
     leftOut:
       'KRaft itself (the controller is one node that never fails), segments and log compaction, batches, ' +
       'transactions, consumer groups, follower reads, clean shutdowns, preferred-leader elections; waiting for a ' +

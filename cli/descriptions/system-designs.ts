@@ -1,6 +1,9 @@
 /**
  * The configurations and planted bugs that represent a real system. An entry needs a source in that system's own documents or
  * code, and must have an anomaly. `check <system>` runs the first entry of the system, so that one describes a current release.
+ *
+ * A configuration has the system's defaults wherever its title says nothing else, also in fields that matter only after a fix.
+ * Otherwise the recheck of that fix would rely on a setting that the advice does not name.
  */
 import type { CitedSystem } from '../../runner/loading/index.js'
 
@@ -15,11 +18,12 @@ export interface SystemDesign {
   readonly bug?: string
   /** The title of the property that shows the anomaly which the source describes. Default: that of the first anomaly. */
   readonly property?: string
+  /** What the model's fix takes in the system, if the report cannot say it in the system's own settings. */
+  readonly fixNote?: string
   readonly source: string
 }
 
 const WRITE_LOST = 'no acknowledged write is lost'
-const DEBEZIUM_SOURCE = 'Debezium documentation, "Debezium connector for JDBC": "Idempotent writes" and "Delete mode"'
 const FLINK_SOURCE = 'Apache Flink documentation, "Kafka Sink", "Fault Tolerance"'
 const MYSQL_SOURCE = 'MySQL Reference Manual, "Configuring Semisynchronous Replication"'
 
@@ -44,15 +48,11 @@ export const SYSTEM_DESIGNS: readonly SystemDesign[] = [
     system: 'debezium',
     title: "Debezium's JDBC sink with insert.mode=upsert and delete.enabled=true",
     model: 'upsert-sink',
-    config: 'overwrite',
-    source: DEBEZIUM_SOURCE,
-  },
-  {
-    system: 'debezium',
-    title: "Debezium's JDBC sink with upserts, even if no write is late",
-    model: 'upsert-sink',
+    // Each batch is a transaction, so a late statement of a crashed writer is never committed.
     config: 'fenced',
-    source: DEBEZIUM_SOURCE,
+    fixNote:
+      'The sink has no setting for the fix: the table itself must compare versions, and keep those of deleted rows.',
+    source: 'Debezium documentation, "Debezium connector for JDBC": "Idempotent writes" and "Delete mode"',
   },
   {
     system: 'delta',
@@ -70,7 +70,7 @@ export const SYSTEM_DESIGNS: readonly SystemDesign[] = [
   },
   {
     system: 'flink',
-    title: "Flink's KafkaSink with DeliveryGuarantee.NONE, the default",
+    title: "Flink's KafkaSink with DeliveryGuarantee.NONE, the default, in a job with checkpoints",
     model: 'stream-checkpoints',
     config: 'no-guarantee',
     property: 'every order reaches the table',
@@ -80,12 +80,15 @@ export const SYSTEM_DESIGNS: readonly SystemDesign[] = [
     system: 'hudi',
     title: 'a copy-on-write table of Hudi that merges by an ordering field',
     model: 'upsert-sink',
-    config: 'versions',
+    // Readers ignore the unfinished commit of a crashed writer, and the next writer rolls it back.
+    config: 'fenced-versions',
+    fixNote:
+      'In Hudi, the fix is a soft delete: an upsert that keeps the key and the ordering field, and nulls the rest.',
     source: 'apache/hudi, DefaultHoodieRecordPayload and HoodieMergeHandle',
   },
   {
     system: 'iceberg',
-    title: 'Iceberg with the isolation level snapshot',
+    title: 'a MERGE in Iceberg with the isolation level snapshot',
     model: 'iceberg-catalog',
     config: 'snapshot',
     source: 'apache/iceberg, IsolationLevel.java',
@@ -103,6 +106,8 @@ export const SYSTEM_DESIGNS: readonly SystemDesign[] = [
     title: "the leader election of Kubernetes' client-go",
     model: 'scheduler-lock',
     config: 'kubernetes-paused',
+    fixNote:
+      "client-go has no setting for the fix: make each of the leader's writes conditional, as on a resourceVersion.",
     source: 'kubernetes/client-go, leaderelection.go',
   },
   {
@@ -119,6 +124,7 @@ export const SYSTEM_DESIGNS: readonly SystemDesign[] = [
     model: 'semi-synchronous',
     config: 'asynchronous',
     property: WRITE_LOST,
+    fixNote: 'The fix also needs the semisynchronous plugins, and rpl_semi_sync_replica_enabled=ON on the replica.',
     source: MYSQL_SOURCE,
   },
   {
@@ -158,6 +164,7 @@ export const SYSTEM_DESIGNS: readonly SystemDesign[] = [
     title: 'Riak with pr=0 and pw=0, the defaults',
     model: 'dynamo-store',
     config: 'register-sloppy-partition',
+    fixNote: 'In Riak, the fix is pr=quorum and pw=quorum.',
     source: 'Riak KV documentation, "Replication Properties"',
   },
   {
@@ -165,6 +172,7 @@ export const SYSTEM_DESIGNS: readonly SystemDesign[] = [
     title: 'Spark with a foreachBatch that ignores the batch id',
     model: 'micro-batches',
     config: 'foreach-append',
+    fixNote: 'In Spark, the fix is to write to a Delta table with a txnAppId, and the batch id as txnVersion.',
     source: 'Apache Spark, "Structured Streaming Programming Guide"',
   },
 ]

@@ -40,7 +40,8 @@ export const configs = {
 export const fields: Fields<Config> = {
   isolation: {
     about: 'whether a commit fails on every concurrent change to a partition that it read, or only if both rewrite one',
-    setting: 'write.delete.isolation-level',
+    // Iceberg has one level for each command, and the statement of this model is a MERGE.
+    setting: 'write.merge.isolation-level',
     values: ['serializable', 'snapshot'],
   },
   statement: {

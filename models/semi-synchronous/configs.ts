@@ -56,7 +56,8 @@ export const configs = {
   'after-sync': afterSync,
   'after-commit': { ...oneWrite, waitPoint: 'AFTER_COMMIT' },
   'timed-out': { ...oneWrite, timesOut: true },
-  asynchronous: { ...oneWrite, semiSync: false },
+  /** MySQL's defaults. The timeout has no effect here, but applies as soon as the wait is enabled. */
+  asynchronous: { ...oneWrite, semiSync: false, timesOut: true },
   'power-loss': powerLoss,
   /**
    * "It is possible that the server has committed transactions that have not been synchronized" (manual,
@@ -82,7 +83,12 @@ export const fields: Fields<Config> = {
     setting: 'rpl_semi_sync_source_wait_point',
     values: ['AFTER_SYNC', 'AFTER_COMMIT'],
   },
-  timesOut: { about: 'let the source time out and continue asynchronously', values: [false, true] },
+  timesOut: {
+    about: 'let the source time out and continue asynchronously',
+    // The timeout cannot be turned off. Its default is 10 seconds, and its maximum 49 days.
+    setting: { name: 'rpl_semi_sync_source_timeout', means: { 10000: true, 4294967295: false } },
+    values: [false, true],
+  },
   semiSync: {
     about: 'enable semisynchronous replication',
     setting: { name: 'rpl_semi_sync_source_enabled', means: { ON: true, OFF: false } },

@@ -2,16 +2,17 @@
 import type { Remedy } from '../../kinds/remedy.js'
 import type { KafkaReplicationConfig } from './settings.js'
 
-const ACKNOWLEDGED = { acks: 'all', uncleanLeaderElection: false } as const
-
-/** The second patch also survives the loss of unflushed records on the last in-sync replica. */
+/**
+ * acks=all alone would pass the recheck of a scenario without a power loss. But by default it is satisfied by a leader that
+ * is the only in-sync replica, so it does not keep a real cluster from losing records.
+ */
 export const listDurabilityRemedies = ({
   minInsyncReplicas,
   brokers,
 }: KafkaReplicationConfig): Remedy<KafkaReplicationConfig>[] => [
-  ACKNOWLEDGED,
   {
-    ...ACKNOWLEDGED,
+    acks: 'all',
+    uncleanLeaderElection: false,
     brokers: Math.max(brokers, 3),
     minInsyncReplicas: Math.max(minInsyncReplicas, 2),
     eligibleLeaderReplicas: true,

@@ -34,6 +34,7 @@ const restarts = ({ faults: { crash = 0, restart = 0 } }: Config): boolean => cr
 const failsOver = ({ failover = true }: Config): boolean => failover
 /** Whether the source may answer before the replica has received anything. */
 const isAsynchronous = ({ timesOut, semiSync = true }: Config): boolean => timesOut || !semiSync
+const waitsUntilTimeout = ({ timesOut, semiSync = true }: Config): boolean => timesOut && semiSync
 const writesAfterFailover = (config: Config): boolean =>
   failsOver(config) && hasOperation(config.clients, 'write', 'server2')
 /** Whether a power loss can erase writes that the first source or its successor has acknowledged. */
@@ -61,7 +62,7 @@ const nothingLost = always<View>('no acknowledged write is lost', none(lostWrite
   refuted: (config) => {
     if (mayLoseAcknowledged(config)) return 'the source acknowledges a write before it is on disk, and loses power'
     if (!writesFirst(config) || !isAsynchronous(config) || !failsOver(config)) return undefined
-    return config.timesOut
+    return waitsUntilTimeout(config)
       ? 'after its timeout, the source acknowledges a write that no replica has received'
       : 'the source acknowledges a write that no replica has received'
   },
@@ -98,7 +99,9 @@ const visibleOnlyIfReplicated = always<View>('clients see only what a replica ha
     if (config.waitPoint === 'AFTER_COMMIT')
       return 'the storage engine commits, making the write visible, before the source waits for the replica'
     if (!isAsynchronous(config)) return undefined
-    return config.timesOut ? 'after the timeout the source commits without the replica' : 'the source does not wait'
+    return waitsUntilTimeout(config)
+      ? 'after the timeout the source commits without the replica'
+      : 'the source does not wait'
   },
   explain: ({ nodes, ids }) => [
     `${ids.server[0]}, the source, has committed transaction ${nodes.server[0]!.committed}, so clients can read it.`,
@@ -199,7 +202,7 @@ export const semiSynchronousSuite = catalogueSuite(
     sometimes('the old source is rebuilt', ({ nodes }) => nodes.server[0]!.role === 'replica', { only: failsOver }),
     sometimes('replication is asynchronous', ({ nodes }) => nodes.server.some(({ isSemiSync }) => !isSemiSync), {
       title: 'replication falls back to asynchronous',
-      only: (config) => config.timesOut && config.semiSync !== false && writesFirst(config),
+      only: (config) => waitsUntilTimeout(config) && writesFirst(config),
     }),
   ],
   {

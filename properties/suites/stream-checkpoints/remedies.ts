@@ -11,13 +11,17 @@ export const alignCheckpoints = ({ mode, checkpoints = 'shared' }: Config): Reme
 })
 
 export const exactlyOnceAdvice: RemedyOptions<Config> = {
-  remedies: (config) => {
-    const aligned = alignCheckpoints(config)
-    // An idempotent sink has no transaction that could expire.
-    return [aligned, { ...aligned, sink: config.longOutage ? 'upsert' : 'transaction' }]
-  },
+  remedies: (config) => [alignCheckpoints(config), { ...alignCheckpoints(config), sink: 'transaction' }],
+  // A transaction is already one interval old when its checkpoint completes.
   limitation: ({ longOutage }) =>
     longOutage
-      ? 'this scenario assumes an outage longer than transaction.timeout.ms; keep that timeout above the longest outage'
+      ? 'an outage can outlast any timeout. Keep transaction.timeout.ms above the longest outage plus the checkpoint ' +
+        "interval, and raise the brokers' transaction.max.timeout.ms to match"
       : undefined,
+}
+
+/** A sink that flushes at each checkpoint loses nothing. Unlike a transactional one, it depends on no timeout. */
+export const atLeastOnceAdvice: RemedyOptions<Config> = {
+  ...exactlyOnceAdvice,
+  remedies: (config) => [{ ...alignCheckpoints(config), ...(config.sink === 'unflushed' && { sink: 'increment' }) }],
 }

@@ -10,7 +10,7 @@ import {
   replayedTwiceBecause,
   stateLostBecause,
 } from './conditions.js'
-import { exactlyOnceAdvice } from './remedies.js'
+import { atLeastOnceAdvice, exactlyOnceAdvice } from './remedies.js'
 
 type Counts = Iterable<readonly [string, number]>
 export const countsText = (counts: Counts) => {
@@ -58,7 +58,7 @@ export const allArrive = finallyHolds<CheckpointsView>(
   'every order reaches the table',
   (view) => surplus(view).every((more) => more >= 0),
   {
-    ...exactlyOnceAdvice,
+    ...atLeastOnceAdvice,
     refuted: givenEnoughTimeouts(orderLostBecause),
     explain: (view) => [explainTable(view), ...cause(orderLostBecause(view.config))],
   },

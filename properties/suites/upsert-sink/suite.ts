@@ -143,7 +143,15 @@ export const upsertSinkSuite = catalogueSuite(
   {
     summary:
       'a sink for change data capture (CDC) that merges upserts and deletes in batches: replays, late writes and write errors, with versions, tombstones or a stored offset',
-    exhaustive: { tombstones: {}, 'stored-offset': {}, 'out-of-order': {}, overwrite: {}, fenced: {}, versions: {} },
+    exhaustive: {
+      tombstones: {},
+      'stored-offset': {},
+      'out-of-order': {},
+      overwrite: {},
+      fenced: {},
+      versions: {},
+      'fenced-versions': {},
+    },
     variants: [
       {
         variant: model.unversionedDeletes,
