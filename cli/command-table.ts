@@ -29,15 +29,15 @@ const MODEL_COMMANDS = [
     run: async ([folder], flags) => (await import('./commands/init.js')).init(folder, flags),
   }),
   defineCommand({
-    usage: 'list [target]',
-    summary: 'list protocols, and what can go wrong in one or in a system',
+    usage: 'list [name...]',
+    summary: 'list protocols, and what can go wrong, by model, system or anomaly',
     options: LIST_OPTIONS,
     rare: ['modelFile'],
     notes: [
       `${TARGETS} The default is the built-in catalogue.`,
-      'Each protocol gets one line. A name or a file shows what can go wrong, with a command for each anomaly. --verbose gives the configurations, the fields that --config accepts, and the properties. A real system, such as debezium or kafka, leads to the configurations that represent it, and to any settings and promises that audit supports.',
+      'Each protocol gets one line. A name or a file shows what can go wrong, with a command for each anomaly. --verbose gives the configurations, the fields that --config accepts, and the properties. A real system, such as debezium or kafka, leads to the configurations that represent it, and --verbose adds any settings and promises that audit supports. An anomaly, such as stale-read, split-brain or write-skew, leads to the checks that show it.',
     ],
-    run: async ([target], flags) => (await import('./commands/list.js')).list(target, flags),
+    run: async (words, flags) => (await import('./commands/list.js')).list(words, flags),
   }),
   defineCommand({
     usage: 'check [target...]',

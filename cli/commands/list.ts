@@ -1,4 +1,4 @@
-/** `faultline list`: lists protocols, and says of one protocol or real system what can go wrong. */
+/** `faultline list`: lists protocols, says what can go wrong in one or in a real system, and which checks show an anomaly. */
 
 import { nearestName } from '../../kernel/base/index.js'
 import { describeField, valuesText } from '../../kernel/index.js'
@@ -6,10 +6,12 @@ import { catalogue, type Suite } from '../../properties/index.js'
 import { type Exhaustive, expectationIn, propertiesAndScriptsFor, requiredOutcome } from '../../properties/internal.js'
 import { actorSpecs, machineSpecs } from '../../properties/suites/specs/index.js'
 import {
+  type AnomalyMatch,
   brokenFiles,
   CITED_SYSTEMS,
   type CitedSystem,
   expandTargets,
+  findAnomaly,
   isShippedName,
   lookUpTarget,
   type Project,
@@ -19,13 +21,14 @@ import {
   systemCalled,
 } from '../../runner/loading/index.js'
 import type { FlagsOf, OutputFlags } from '../../runner/options/index.js'
-import { EXIT, isVerbose, relativeTo, unknownName } from '../../runner/platform/index.js'
+import { EXIT, isVerbose, relativeTo, unknownName, UsageError } from '../../runner/platform/index.js'
 import { systems } from '../../systems/audit/index.js'
 import { traceProperty } from '../../traces/index.js'
 import type { LIST_OPTIONS } from '../options.js'
 import { print, printJson } from '../print.js'
 import { bugAnomalies, configAnomalies } from '../text/anomalies.js'
 import { reasonsByConfig } from '../text/expectations.js'
+import { anomalyJson, anomalyText } from '../text/list-anomaly.js'
 import { listMarkdown } from '../text/list-markdown.js'
 import { DETAIL_HINT, type OverviewRow, overviewRow, overviewTable } from '../text/list-overview.js'
 import { protocolSummary } from '../text/list-summary.js'
@@ -38,14 +41,20 @@ import { printErrors } from './target-errors.js'
 
 type ListFlags = FlagsOf<typeof LIST_OPTIONS> & OutputFlags
 
-export async function list(word: string | undefined, flags: ListFlags): Promise<number> {
-  const mayBeSystem = word !== undefined && flags.modelFile === undefined && !isShippedName(word.toLowerCase())
-  const system = mayBeSystem ? systemCalled(word) : undefined
+/** Several words are one name, as in `dirty read` or `delta lake`. */
+export async function list(typed: readonly string[], flags: ListFlags): Promise<number> {
+  const word = typed.length === 0 ? undefined : typed.join(' ')
+  const mayBeOtherName = word !== undefined && flags.modelFile === undefined && !isShippedName(word.toLowerCase())
+  const system = mayBeOtherName ? systemCalled(word) : undefined
   // Only the very name of an audited system takes precedence over a folder.
   if (system !== undefined && systems.some(({ name }) => name === word)) return listSystem(system, flags)
   const { words, project } = await expandTargets(word === undefined ? [] : [word], flags.modelFile)
   if (project !== undefined) return listProject(words, project, flags)
   if (system !== undefined) return listSystem(system, flags)
+  const anomaly = mayBeOtherName && !isModelPath(word) ? findAnomaly(word, catalogue) : undefined
+  if (anomaly !== undefined) return listAnomaly(anomaly, flags)
+  if (typed.length > 1)
+    throw new UsageError(`expected one protocol, file, system or anomaly, got ${typed.length} words: ${word}`)
   const isCatalogue = flags.modelFile === undefined && word === undefined
   const named = isCatalogue ? undefined : await suitesNamed(word, flags)
   const suites = named === undefined ? catalogue : [...named.values()]
@@ -65,11 +74,23 @@ export async function list(word: string | undefined, flags: ListFlags): Promise<
   return 0
 }
 
+/** The punctuation of a path would otherwise count as separators between words. */
+const isModelPath = (word: string): boolean => /[./\\]/.test(word)
+
+function listAnomaly(anomaly: AnomalyMatch, flags: ListFlags): number {
+  if (flags.json) printJson(anomalyJson(anomaly), flags)
+  else if (flags.markdown) print(listMarkdown([...new Set(anomaly.checks.map(({ suite }) => suite))]), flags)
+  else print(`${anomalyText(anomaly, styleOf(flags))}\n`, flags)
+  return 0
+}
+
 /** A suite that declares nothing to go wrong has only its details to show. */
 const answerText = (target: string, suite: Suite, flags: ListFlags): string =>
   configAnomalies(suite).length + bugAnomalies(suite).length === 0
     ? protocolText(suite, flags)
     : protocolSummary(suite, target, styleOf(flags))
+
+const SETTINGS_HINT = 'For the settings and promises that faultline audit checks, add --verbose.'
 
 /** The JSON and Markdown of an audited system describe its settings, and those of any other its models. */
 function listSystem(system: CitedSystem, flags: ListFlags): number {
@@ -79,7 +100,7 @@ function listSystem(system: CitedSystem, flags: ListFlags): number {
   else if (flags.markdown) print(audited ? settingsMarkdown(audited) : listMarkdown(suites), flags)
   else {
     const details = audited
-      ? [systemText(audited, styleOf(flags)).trimEnd()]
+      ? [isVerbose() ? systemText(audited, styleOf(flags)).trimEnd() : SETTINGS_HINT]
       : (isVerbose() ? suites : []).map((suite) => protocolText(suite, flags))
     print(`${[citedSystemText(system, suites, styleOf(flags)), ...details].join('\n\n')}\n`, flags)
   }

@@ -40,4 +40,5 @@ export function overviewTable(rows: readonly OverviewRow[], { colors, render }: 
 }
 
 export const DETAIL_HINT =
-  'For what can go wrong, name a protocol, a file or a real system. For all details, add --verbose.\n'
+  'For what can go wrong, name a protocol, a file, a real system or an anomaly, such as stale-read.\n' +
+  'For all details, add --verbose.\n'

@@ -1,98 +1,116 @@
-/**
- * Finds the shipped models that show an anomaly or violate a level, such as `write-skew` or `serializable`. It searches
- * what the suites declare about their expected violations and planted bugs, so a new model needs no entry here.
- */
+/** Finds the checks of shipped models that show an anomaly, such as `write-skew`, or violate a property, such as `serializable`. */
 import { levelNamed } from '../../checkers/index.js'
+import { findTypo } from '../../kernel/base/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { protocolName } from '../../kernel/index.js'
 import { propertiesFor, type Suite } from '../../properties/index.js'
 import { expectationIn, expectedReason } from '../../properties/internal.js'
+import { propertyTitle } from '../../traces/index.js'
+import { type AnomalyCheck, NAMED_ANOMALIES, type NamedAnomaly } from './anomaly-table.js'
 
-/** A configuration that must violate some properties, or a planted bug. */
-interface KnownViolation {
+/** A property that a configuration must violate, or a planted bug. */
+export interface KnownViolation {
   readonly suite: Suite
   /** The arguments of `check` that find it. */
   readonly args: readonly string[]
   /** The name of the configuration or the bug. */
   readonly name: string
-  /** The properties that a configuration violates. Empty for a planted bug. */
-  readonly properties: readonly string[]
-  /** The suite's sentences on why it happens. In a configuration, each belongs to one property. */
-  readonly reasons: readonly { readonly text: string; readonly property?: string }[]
-}
-
-export interface ViolationMatches {
-  /** Present if the checks were chosen because they violate this property, and not because they mention the words. */
+  /** The title of the property. Absent for a planted bug. */
   readonly property?: string
-  /**
-   * Set if the query is an alias of the level `property`, or an anomaly that it forbids. The checks violate that level, but
-   * need not show that anomaly.
-   */
-  readonly isImplied?: true
-  /** The arguments of `check`, for at most one violation of each protocol. The best match is first. */
-  readonly checks: readonly (readonly string[])[]
+  /** The suite's sentence on how it happens. */
+  readonly cause?: string
 }
 
-/** Uses the most exact kind of match that finds anything. */
-export function findKnownViolations(query: string, suites: readonly Suite[]): ViolationMatches | undefined {
+export interface AnomalyMatch {
+  /** The usual name of the anomaly, or the title of the property. */
+  readonly name: string
+  readonly definition: string
+  /** Each one shows the anomaly. The best is first. */
+  readonly checks: readonly KnownViolation[]
+}
+
+/** Checks that are related to a query, but need not show what it names. */
+export interface RelatedViolations {
+  /** The level that the query is another name for, or that forbids it. Absent if the checks only mention the query. */
+  readonly level?: string
+  readonly checks: readonly KnownViolation[]
+}
+
+export const anomalyNames = (): string[] => NAMED_ANOMALIES.map(({ name }) => name)
+
+/** Finds an anomaly by one of its names, or else a property by its title. */
+export function findAnomaly(query: string, suites: readonly Suite[]): AnomalyMatch | undefined {
+  const known = suites.flatMap(knownViolationsOf)
+  const named = NAMED_ANOMALIES.find((anomaly) => isCalled(anomaly, query))
+  if (named !== undefined) {
+    const find = (check: AnomalyCheck) => known.filter(({ args }) => args.join() === argumentsOf(check).join())
+    return { name: named.name, definition: named.definition, checks: named.checks.flatMap(find) }
+  }
+  const title = known.find(({ property }) => property !== undefined && hasSameWords(property, query))?.property
+  if (title === undefined) return undefined
+  return { name: title, definition: 'A property that these designs violate.', checks: violationsOf(title, known) }
+}
+
+/** The anomaly whose name the query misspells. */
+export const findMisspeltAnomaly = (query: string): string | undefined => findTypo(query, anomalyNames())
+
+export function findRelatedViolations(query: string, suites: readonly Suite[]): RelatedViolations | undefined {
   const wanted = stemsOf(query)
   if (wanted.length === 0) return undefined
   const known = suites.flatMap(knownViolationsOf)
-  const isWanted = (text: string): boolean => stemsOf(text).join() === wanted.join()
-  const hasPhrase = (text: string): boolean => `,${stemsOf(text)},`.includes(`,${wanted},`)
-  const mentioning = (matches: (text: string) => boolean) => known.flatMap((each) => narrowedTo(matches, each) ?? [])
-  const violated = known.flatMap(({ properties }) => properties)
-  const direct =
-    violationsOf(violated.find(isWanted), known) ?? matchesOf([...mentioning(isWanted), ...mentioning(hasPhrase)])
-  if (direct !== undefined) return direct
-  // Another name of a level, such as PL-3, or an anomaly that a level forbids, such as G2-item.
-  const implied = violationsOf(levelNamed(query), known)
-  return implied && { ...implied, isImplied: true }
-}
-
-/** A configuration may violate several properties. If only the reason of one matches, the check selects that property. */
-function narrowedTo(matches: (text: string) => boolean, known: KnownViolation): KnownViolation | undefined {
-  if (matches(known.name)) return known
-  const reason = known.reasons.find(({ text }) => matches(text))
-  if (reason?.property === undefined || known.properties.length === 1) return reason && known
-  return { ...known, args: [...known.args, '--property', reason.property] }
+  const hasPhrase = (text = ''): boolean => `,${stemsOf(text)},`.includes(`,${wanted},`)
+  const mentioning = firstOfEachSuite([
+    ...known.filter(({ name }) => hasSameWords(name, query)),
+    ...known.filter(({ name, cause }) => hasPhrase(name) || hasPhrase(cause)),
+  ])
+  if (mentioning.length > 0) return { checks: mentioning }
+  // Another name of a level, such as PL-3, or an anomaly that a level forbids, such as G-single.
+  const level = levelNamed(query)
+  if (level === undefined) return undefined
+  const checks = violationsOf(level, known)
+  return checks.length === 0 ? undefined : { level, checks }
 }
 
 /** The configurations that violate the least come first, because they show what only this property forbids. */
-function violationsOf(property: string | undefined, known: readonly KnownViolation[]): ViolationMatches | undefined {
-  if (property === undefined) return undefined
-  const found = known.filter(({ properties }) => properties.includes(property))
-  const matches = matchesOf(found.sort((a, b) => a.properties.length - b.properties.length))
-  return matches && { property, checks: matches.checks.map((args) => [...args, '--property', property]) }
+function violationsOf(property: string, known: readonly KnownViolation[]): KnownViolation[] {
+  const countViolated = ({ suite, name }: KnownViolation): number =>
+    known.filter((other) => other.suite === suite && other.name === name).length
+  const found = known.filter((each) => each.property === property)
+  return firstOfEachSuite(found.sort((a, b) => countViolated(a) - countViolated(b)))
 }
 
-function matchesOf(found: readonly KnownViolation[]): ViolationMatches | undefined {
-  const firsts = found.filter(({ suite }, i) => found.findIndex((other) => other.suite === suite) === i)
-  return firsts.length === 0 ? undefined : { checks: firsts.map(({ args }) => args) }
-}
+const firstOfEachSuite = (found: readonly KnownViolation[]): KnownViolation[] =>
+  found.filter(({ suite }, i) => found.findIndex((other) => other.suite === suite) === i)
+
+const argumentsOf = (check: AnomalyCheck): string[] =>
+  typeof check === 'string' ? [check] : [check[0], '--config', check[1], '--property', check[2]]
 
 function knownViolationsOf(suite: Suite): KnownViolation[] {
-  const configs = Object.keys(suite.protocol.definition.configs).flatMap((name) => {
-    const violated = propertiesFor(suite, name).filter(
-      (property) => !isReachability(property) && expectationIn(suite, property, name).type === 'violated',
-    )
-    if (violated.length === 0) return []
-    const reasons = violated.flatMap((property) => {
-      const text = expectedReason(expectationIn(suite, property, name))
-      return text === undefined ? [] : { text, property: property.name }
-    })
-    const properties = violated.map((property) => property.name)
-    return { suite, args: [suite.protocol.name, '--config', name], name, properties, reasons }
-  })
-  const bugs = suite.variants.map(({ protocol, about }) => ({
+  const ofConfigs = Object.keys(suite.protocol.definition.configs).flatMap((name) =>
+    propertiesFor(suite, name).flatMap((each) => {
+      const expectation = expectationIn(suite, each, name)
+      if (isReachability(each) || expectation.type !== 'violated') return []
+      const [property, cause] = [propertyTitle(each), expectedReason(expectation)]
+      const args = argumentsOf([suite.protocol.name, name, property])
+      return { suite, args, name, property, ...(cause !== undefined && { cause }) }
+    }),
+  )
+  const ofBugs = suite.variants.map(({ protocol, about }) => ({
     suite,
     args: [protocolName(protocol)],
     name: protocol.variant!,
-    properties: [],
-    reasons: about === undefined ? [] : [{ text: about }],
+    ...(about !== undefined && { cause: about }),
   }))
-  return [...configs, ...bugs]
+  return [...ofConfigs, ...ofBugs]
 }
+
+/** The words may come in any order, or in the usual order without separators. */
+function isCalled({ name, aliases }: NamedAnomaly, query: string): boolean {
+  const sorted = (text: string): string => stemsOf(text).sort().join()
+  return [name, ...aliases].some((each) => sorted(each) === sorted(query) || hasSameWords(each, query))
+}
+
+const hasSameWords = (a: string, b: string): boolean => stemsOf(a).join('') === stemsOf(b).join('')
 
 /**
  * The words of a text, in a form that is the same for `reads` and `read`, for `serializability` and `serialisable`, and for
@@ -100,5 +118,5 @@ function knownViolationsOf(suite: Suite): KnownViolation[] {
  */
 const stemsOf = (text: string): string[] =>
   (text.toLowerCase().match(/[a-z\d]+/g) ?? [])
-    .filter((word) => word !== 'consistency')
-    .map((word) => word.replace(/i[sz]ab(le|ility)$/, 'izable').replace(/(?<=...)s$/, ''))
+    .filter((word) => !['consistency', 'anomaly', 'problem'].includes(word))
+    .map((word) => word.replace(/i[sz]ab(le|ility)$/, 'izable').replace(/(?<=ss)es$|(?<=..[^s])s$/, ''))

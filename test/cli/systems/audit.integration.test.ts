@@ -106,8 +106,10 @@ test('a table format is recognised by the classes that Spark loads, and a file t
 })
 
 test('list has the settings of a system, with their defaults by version', async () => {
-  expect((await quickly(['list', 'kafka'])).stdout.replace(/\s+/g, ' ')).toContain('Default: 1, from 3.0 all.')
-  expect((await quickly(['list', 'postgresql'])).stdout.replace(/\s+/g, ' ')).toContain('Default: any.')
+  expect((await quickly(['list', 'kafka', '--verbose'])).stdout.replace(/\s+/g, ' ')).toContain(
+    'Default: 1, from 3.0 all.',
+  )
+  expect((await quickly(['list', 'postgresql', '--verbose'])).stdout.replace(/\s+/g, ' ')).toContain('Default: any.')
 })
 
 const pageOf = (name: string) =>

@@ -14,12 +14,12 @@ test('list leads with the anomalies, and leaves the details to --verbose', async
     expect(brief).not.toContain(detail)
     expect(verbose).toContain(detail)
   }
-  expect(verbose).toMatch(/merge=versions, guard=none, errors=0\s+represents a copy-on-write table of Hudi/)
+  expect(verbose).toMatch(/merge=versions, guard=epoch, errors=0\s+represents a copy-on-write table of Hudi/)
 })
 
 test.each([
-  ['debezium', 'upsert-sink --config overwrite', 'the table ends like the source'],
-  ['Hudi', 'upsert-sink --config versions', 'the table ends like the source'],
+  ['debezium', 'upsert-sink --config fenced', 'a row never goes back'],
+  ['Hudi', 'upsert-sink --config fenced-versions', 'a row never goes back'],
   ['narayana', 'xa-commit/aborts-after-log-error --config scans', 'commits'],
   ['postgres', 'streaming-replication --config asynchronous', 'no acknowledged write is lost'],
 ])('list %s names an anomaly, and check shows it', async (system, command, property) => {
@@ -30,8 +30,23 @@ test.each([
   expect(stdout).toMatch(new RegExp(`VIOLATED.*${property}`))
 })
 
+test("a system's settings are left to --verbose", async () => {
+  expect(await listed('mysql')).not.toContain('sync_binlog')
+  expect(await listed('mysql --verbose')).toContain('sync_binlog')
+})
+
+test('an anomaly is a result of list, and no target of check', async () => {
+  const { code, stdout, stderr } = await quickly('list Dirty reads')
+  expect([code, stderr]).toEqual([0, ''])
+  expect(stdout).toMatch(/^dirty-read\n.*faultline check kafka-transactions --config read-uncommitted/s)
+  const { anomaly, checks } = JSON.parse((await quickly('list split-brain --json')).stdout)
+  expect([anomaly, checks[0].protocol]).toEqual(['split-brain', 'sentinel-failover'])
+  await expectRefused('check split-brain', /These checks show it:.*faultline check sentinel-failover/s)
+  await expectRefused('list raft etcd', /expected one protocol, file, system or anomaly/)
+})
+
 test("a system's name selects no design that the system lacks", async () => {
-  await expectRefused('check debezium --config tombstones', /represents Debezium \(overwrite, fenced\), got tombstones/)
+  await expectRefused('check debezium --config tombstones', /represents Debezium \(fenced\), got tombstones/)
   await expectRefused('check seata', /did you mean xa-commit, which cites Seata\?.*faultline list seata/s)
   await expectRefused('exhaust hudi', /faultline list hudi/)
   await expectRefused('check hudi raft', /faultline list hudi/)
