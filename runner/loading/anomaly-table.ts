@@ -59,7 +59,7 @@ export const NAMED_ANOMALIES: readonly NamedAnomaly[] = [
       ['sentinel-failover', 'asynchronous', 'at most one master accepts writes'],
       ['streaming-replication', 'asynchronous', 'at most one server accepts writes'],
       ['scheduler-lock', 'kubernetes-paused', 'at most one scheduler is in the critical section'],
-      'raft/forgotten-vote',
+      'raft/half-is-enough',
     ],
   },
   {
@@ -144,7 +144,6 @@ export const NAMED_ANOMALIES: readonly NamedAnomaly[] = [
     aliases: ['A5A', 'fractured-read', 'torn-read'],
     definition: 'A transaction sees some writes of another, but not all.',
     checks: [
-      'snapshot-isolation/reads-committed',
       ['citus', 'concurrent-reader', 'read-atomic'],
       ['snowflake', 'two-statements', 'read-atomic'],
     ],

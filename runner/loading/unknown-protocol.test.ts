@@ -10,7 +10,7 @@ const checksFor = (word: string): string[] =>
 test.each([
   ['write-skew', 'snapshot-isolation --config write-skew --property serializable'],
   ['long-fork', 'commit-visibility --config long-fork --property prefix'],
-  ['read-skew', 'snapshot-isolation/reads-committed'],
+  ['read-skew', 'citus --config concurrent-reader --property read-atomic'],
   ['phantoms', 'snapshot-isolation --config double-booking --property serializable'],
   ['lost-update', 'snapshot-isolation/last-committer-wins'],
   ['serializable', 'snapshot-isolation --config double-booking --property serializable'],
