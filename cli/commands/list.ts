@@ -6,12 +6,10 @@ import { catalogue, type Suite } from '../../properties/index.js'
 import { type Exhaustive, expectationIn, propertiesAndScriptsFor, requiredOutcome } from '../../properties/internal.js'
 import { actorSpecs, machineSpecs } from '../../properties/suites/specs/index.js'
 import {
-  type AnomalyMatch,
   brokenFiles,
   CITED_SYSTEMS,
   type CitedSystem,
   expandTargets,
-  findAnomaly,
   isShippedName,
   lookUpTarget,
   type Project,
@@ -20,6 +18,7 @@ import {
   suitesOf,
   systemCalled,
 } from '../../runner/loading/index.js'
+import { type AnomalyMatch, findAnomaly } from '../../runner/loading/anomalies/index.js'
 import type { FlagsOf, OutputFlags } from '../../runner/options/index.js'
 import { EXIT, isVerbose, relativeTo, unknownName, UsageError } from '../../runner/platform/index.js'
 import { systems } from '../../systems/audit/index.js'

@@ -2,7 +2,8 @@
 import { protocolName } from '../../kernel/index.js'
 import { catalogue } from '../../properties/index.js'
 import { actorSpecs, machineSpecs } from '../../properties/suites/specs/index.js'
-import { findAnomaly, systemCalled, unknownShippedProtocol } from '../../runner/loading/index.js'
+import { findAnomaly } from '../../runner/loading/anomalies/index.js'
+import { systemCalled, unknownShippedProtocol } from '../../runner/loading/index.js'
 import { faultlineCommand, UsageError } from '../../runner/platform/index.js'
 
 /** `typed` is not the name of a protocol of the catalogue. */

@@ -1,5 +1,5 @@
 /** `faultline list <anomaly>`: the checks that show an anomaly, as text and as JSON. */
-import { type AnomalyMatch, anomalyNames, type KnownViolation } from '../../runner/loading/index.js'
+import { type AnomalyMatch, listedAnomalyNames, type KnownViolation } from '../../runner/loading/anomalies/index.js'
 import { faultlineCommand, isVerbose } from '../../runner/platform/index.js'
 import { listSection, paragraph, withCommand } from './list-summary.js'
 import type { Style } from './style.js'
@@ -11,7 +11,7 @@ export function anomalyText({ name, definition, checks }: AnomalyMatch, style: S
   const shown = isVerbose() ? checks : checks.slice(0, CHECKS_MAX)
   const entry = ({ suite, cause, args }: KnownViolation): string[] =>
     withCommand(suite.protocol.name + (cause === undefined ? '' : `: ${cause}`), ['check', ...args], style)
-  const others = anomalyNames().filter((each) => each !== name)
+  const others = listedAnomalyNames().filter((each) => each !== name)
   return [
     style.colors.bold(name),
     ...paragraph(definition, style, 2),

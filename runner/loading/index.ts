@@ -5,7 +5,6 @@ export { CITED_SYSTEMS, type CitedSystem, systemCalled } from './cited-systems.j
 export { isEditedCopy } from './copies.js'
 export { applicableFaults, expectApplicableFaults, expectKnownFaults, type FaultBudgets } from './fault-budgets.js'
 export type { ProtocolReference } from './find-protocol.js'
-export { type AnomalyMatch, anomalyNames, findAnomaly, type KnownViolation } from './known-violations.js'
 export {
   attachTraces,
   inMemorySuite,

@@ -4,7 +4,7 @@ import type { Suite } from '../../properties/index.js'
 import { UsageError, unknownName } from '../platform/errors.js'
 import { faultlineCommand } from '../platform/shell-command.js'
 import { type CitedSystem, systemCalled } from './cited-systems.js'
-import { findAnomaly, findMisspeltAnomaly, findRelatedViolations, type KnownViolation } from './known-violations.js'
+import { findAnomaly, findMisspeltAnomaly, findRelatedViolations, type KnownViolation } from './anomalies/index.js'
 import { protocolUsuallyCalled } from './usual-names.js'
 
 const CHECKS_MAX = 4

@@ -1,12 +1,12 @@
 /** Finds the checks of shipped models that show an anomaly, such as `write-skew`, or violate a property, such as `serializable`. */
-import { levelNamed } from '../../checkers/index.js'
-import { findTypo } from '../../kernel/base/index.js'
-import { isReachability } from '../../kernel/base/property-kinds/index.js'
-import { protocolName } from '../../kernel/index.js'
-import { propertiesFor, type Suite } from '../../properties/index.js'
-import { expectationIn, expectedReason } from '../../properties/internal.js'
-import { propertyTitle } from '../../traces/index.js'
-import { type AnomalyCheck, NAMED_ANOMALIES, type NamedAnomaly } from './anomaly-table.js'
+import { levelNamed } from '../../../checkers/index.js'
+import { findTypo } from '../../../kernel/base/index.js'
+import { isReachability } from '../../../kernel/base/property-kinds/index.js'
+import { protocolName } from '../../../kernel/index.js'
+import { propertiesFor, type Suite } from '../../../properties/index.js'
+import { expectationIn, expectedReason } from '../../../properties/internal.js'
+import { propertyTitle } from '../../../traces/index.js'
+import { type AnomalyCheck, LISTED_ANOMALIES, type ListedAnomaly } from './table.js'
 
 /** A property that a configuration must violate, or a planted bug. */
 export interface KnownViolation {
@@ -36,12 +36,12 @@ export interface RelatedViolations {
   readonly checks: readonly KnownViolation[]
 }
 
-export const anomalyNames = (): string[] => NAMED_ANOMALIES.map(({ name }) => name)
+export const listedAnomalyNames = (): string[] => LISTED_ANOMALIES.map(({ name }) => name)
 
 /** Finds an anomaly by one of its names, or else a property by its title. */
 export function findAnomaly(query: string, suites: readonly Suite[]): AnomalyMatch | undefined {
   const known = suites.flatMap(knownViolationsOf)
-  const named = NAMED_ANOMALIES.find((anomaly) => isCalled(anomaly, query))
+  const named = LISTED_ANOMALIES.find((anomaly) => isCalled(anomaly, query))
   if (named !== undefined) {
     const find = (check: AnomalyCheck) => known.filter(({ args }) => args.join() === argumentsOf(check).join())
     return { name: named.name, definition: named.definition, checks: named.checks.flatMap(find) }
@@ -52,7 +52,7 @@ export function findAnomaly(query: string, suites: readonly Suite[]): AnomalyMat
 }
 
 /** The anomaly whose name the query misspells. */
-export const findMisspeltAnomaly = (query: string): string | undefined => findTypo(query, anomalyNames())
+export const findMisspeltAnomaly = (query: string): string | undefined => findTypo(query, listedAnomalyNames())
 
 export function findRelatedViolations(query: string, suites: readonly Suite[]): RelatedViolations | undefined {
   const wanted = stemsOf(query)
@@ -105,7 +105,7 @@ function knownViolationsOf(suite: Suite): KnownViolation[] {
 }
 
 /** The words may come in any order, or in the usual order without separators. */
-function isCalled({ name, aliases }: NamedAnomaly, query: string): boolean {
+function isCalled({ name, aliases }: ListedAnomaly, query: string): boolean {
   const sorted = (text: string): string => stemsOf(text).sort().join()
   return [name, ...aliases].some((each) => sorted(each) === sorted(query) || hasSameWords(each, query))
 }

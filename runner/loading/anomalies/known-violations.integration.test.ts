@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import { catalogue } from '../../properties/index.js'
-import { findCounterexample } from '../../test/remedies.js'
-import { propertyTitle } from '../../traces/index.js'
-import { NAMED_ANOMALIES } from './anomaly-table.js'
-import { systemCalled } from './cited-systems.js'
+import { catalogue } from '../../../properties/index.js'
+import { findCounterexample } from '../../../test/remedies.js'
+import { propertyTitle } from '../../../traces/index.js'
+import { LISTED_ANOMALIES } from './table.js'
+import { systemCalled } from '../cited-systems.js'
 import { findAnomaly } from './known-violations.js'
-import { expected, namedTarget } from './targets.js'
-import { protocolUsuallyCalled } from './usual-names.js'
+import { expected, namedTarget } from '../targets.js'
+import { protocolUsuallyCalled } from '../usual-names.js'
 
 const checksOf = (name: string) => findAnomaly(name, catalogue)!.checks
 
@@ -37,7 +37,7 @@ test.each(['', '--', 'anomaly', 'read', 'skew', 'crash', 'stale brain'])('"%s" n
   expect(findAnomaly(query, catalogue)).toBeUndefined()
 })
 
-test.each(NAMED_ANOMALIES)('the names of $name mean nothing else', ({ name, aliases }) => {
+test.each(LISTED_ANOMALIES)('the names of $name mean nothing else', ({ name, aliases }) => {
   const shipped = catalogue.flatMap(({ protocol, variants }) => [
     protocol.name,
     ...variants.map((bug) => bug.protocol.variant),
@@ -49,7 +49,7 @@ test.each(NAMED_ANOMALIES)('the names of $name mean nothing else', ({ name, alia
   }
 })
 
-test.each(NAMED_ANOMALIES)('each check of $name selects a violation that its suite requires', async (anomaly) => {
+test.each(LISTED_ANOMALIES)('each check of $name selects a violation that its suite requires', async (anomaly) => {
   const checks = checksOf(anomaly.name)
   expect(checks).toHaveLength(anomaly.checks.length)
   for (const { args } of checks) {
@@ -59,7 +59,7 @@ test.each(NAMED_ANOMALIES)('each check of $name selects a violation that its sui
   }
 })
 
-test.each(NAMED_ANOMALIES)('each configuration of $name has a counterexample', { tags: ['long'] }, (anomaly) => {
+test.each(LISTED_ANOMALIES)('each configuration of $name has a counterexample', { tags: ['long'] }, (anomaly) => {
   // Planted bugs are left to the catalogue's own tests, which require each one to be caught.
   for (const { suite, name, property } of checksOf(anomaly.name).filter((each) => each.property !== undefined)) {
     const violated = suite.properties.find((each) => propertyTitle(each) === property)!

@@ -8,7 +8,7 @@
 /** A planted bug as `model/bug`, or a model with a configuration and the title of a property that it violates. */
 export type AnomalyCheck = string | readonly [model: string, config: string, property: string]
 
-export interface NamedAnomaly {
+export interface ListedAnomaly {
   readonly name: string
   /** Word order, separators, case and plurals need no alias. */
   readonly aliases: readonly string[]
@@ -19,7 +19,7 @@ export interface NamedAnomaly {
 
 const WRITE_LOST = 'no acknowledged write is lost'
 
-export const NAMED_ANOMALIES: readonly NamedAnomaly[] = [
+export const LISTED_ANOMALIES: readonly ListedAnomaly[] = [
   {
     name: 'stale-read',
     aliases: ['stale', 'staleness', 'stale-data', 'stale-value', 'outdated-read', 'read-after-write'],
