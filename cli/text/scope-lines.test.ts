@@ -37,9 +37,9 @@ test('says when the largest numbers come from different configurations', () => {
   )
 })
 
-test('gives the listed operations and the quorums, and repeats no number of the sentence', () => {
+test('gives the predefined operations and the quorums, and repeats no number of the sentence', () => {
   expect(scopeOf(quorumStore, 'write-all')).toEqual([
-    '3 replicas, 1 client that runs only 2 listed operations; at most 1 duplicated message',
+    '3 replicas, 1 client that runs only 2 predefined operations; at most 1 duplicated message',
     'readQuorum=1, writeQuorum=3, versions=asked, reads=plain',
   ])
 })
@@ -57,7 +57,7 @@ test('counts the workloads of an open one, and names the configurations that hav
   ])
   expect(scopeOf(protocol, 'small', 'huge')[0]).toContain('any of up to about 10^20 workloads;')
   expect(scopeOf(protocol, 'small', 'listed')[0]).toContain(
-    'any of 6 workloads in small, and otherwise only listed operations',
+    'any of 6 workloads in small, and otherwise only predefined operations',
   )
 })
 
@@ -68,7 +68,7 @@ test('tells settings from budgets, nodes and operations by their use, whatever t
     { cluster: ({ a }) => ({ node: a }), faults: ({ b }) => ({ crash: b.c }), workload: ({ e }) => e },
   )
   expect(scopeOf(protocol, 'only')).toEqual([
-    '3 nodes, 1 client that runs only 1 listed operation; at most 1 crash',
+    '3 nodes, 1 client that runs only 1 predefined operation; at most 1 crash',
     'b={"d":1}, faults=1, clients=["x"], timeouts=3',
   ])
 })
@@ -92,7 +92,7 @@ test('keeps a field whose other values the protocol refuses', () => {
 
 test('gives shared settings once, and the others by configuration', () => {
   expect(scopeOf(quorumStore, 'abd', 'abd-five')).toEqual([
-    expect.stringMatching(/^up to 5 replicas, 3 clients that run only listed operations; /),
+    expect.stringMatching(/^up to 5 replicas, 3 clients that run only predefined operations; /),
     'versions=asked, reads=write-back',
     'abd: replicas=3, readQuorum=2, writeQuorum=2',
     'abd-five: replicas=5, readQuorum=3, writeQuorum=3',

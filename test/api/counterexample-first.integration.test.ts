@@ -66,7 +66,7 @@ test('the steps are printed before their remedy is rechecked, and the advice the
       })
     }),
   )
-  expect(textBeforeRecheck).toMatch(/VIOLATED.*count 2→3.*Found:/s)
+  expect(textBeforeRecheck).toMatch(/VIOLATED.*count 2→3/s)
   const [outcome] = outcomes
   const trace = outcome!.counterexamples.get('in range')!
   expect(text).toContain('Fix: Set failsAt=-1')

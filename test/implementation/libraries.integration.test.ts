@@ -62,7 +62,7 @@ test('etcd raft 3.1.0 has a stale read, and 3.6.0 passes', LONG, () => {
     execFileSync('go', ['build', '-buildvcs=false', '-o', 'adapter', ...tags], { cwd: join(project, 'etcd') })
   const search = 'exhaust etcd.check.ts --config two-servers --property linearizable --depth 15 --workers 1'
   build('-tags', 'v3_1')
-  expect(faultline(search)).toMatchObject({ status: 1, text: expect.stringContaining('violated in 14 steps') })
+  expect(faultline(search)).toMatchObject({ status: 1, text: expect.stringContaining('; 14 steps') })
   build()
   expect(faultline(`replay ${savedFailures('etcd-raft')[0]}`).text).toContain('no longer fails')
   const { status, text } = faultline('check etcd.check.ts --config crashes --runs 200 --states 100 --workers 1')

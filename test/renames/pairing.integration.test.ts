@@ -11,12 +11,12 @@ const LONG = { tags: ['long'] }
 async function checkBoth(
   family: Family,
   changes: readonly Change[],
-  { config = family.config, property = family.property } = {},
+  { config = family.config, property = family.property, flags = [] as string[] } = {},
 ) {
   const results = []
   for (const design of [family.correct, family.buggy]) {
     const { check } = await editedCopy(family.name, ...design, ...changes)
-    results.push(await check('--config', config, '--property', property))
+    results.push(await check('--config', config, '--property', property, ...flags))
   }
   return { codes: results.map(({ code }) => code), reports: results.map(({ report }) => report) }
 }
@@ -86,7 +86,10 @@ describe('a property', () => {
   })
 
   test('that is renamed is still a guarantee of the original', LONG, async () => {
-    const { reports } = await checkBoth(sink, [[sink.property, 'at most once']], { property: 'at most once' })
+    const { reports } = await checkBoth(sink, [[sink.property, 'at most once']], {
+      property: 'at most once',
+      flags: ['--verbose'],
+    })
     expect(reports[1]).toContain("acceptedAnomalies: { 'at most once': 'your reason' }")
   })
 

@@ -16,12 +16,12 @@ const SAGA = join(REPOSITORY, 'test/simulation/programs/saga.check.ts')
 test(
   'the default check of the saga finds the double charge, with the line of each call',
   async () => {
-    const { code, stdout } = await faultline(['check', SAGA, '--workers', '1'], LONG)
+    const { code, stdout } = await faultline(['check', SAGA, '--workers', '1', '--verbose'], LONG)
     expect(code).toBe(1)
     // The line may wrap at any space.
     expect(stdout.replace(/\n[\s┃║│╎]+/g, ' ')).toContain("at saga.ts:18: await ask(() => call('bank', 'charge', key))")
     expect(stdout).toMatch(/charged at most once +always +violated/)
-    expect(stdout).toMatch(/no operation hangs +finally +cut short\n.*Checked +20 runs/s)
+    expect(stdout).toMatch(/no operation hangs +finally +cut short.*Checked +20 runs/s)
     expect(stdout).toMatch(/^note: .*assumptions about random values/m)
   },
   LONG.testMs,

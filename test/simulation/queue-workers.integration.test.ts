@@ -10,7 +10,7 @@ import { programPath } from './sandbox-driver.js'
 test('the default runs find the race between the handlers of two pg-boss workers', { tags: ['long'] }, async () => {
   const flags = ['--bail', '--states', '0', '--workers', '1']
   const ended = await faultline(['check', programPath('queue-workers.check.mjs'), ...flags], { hangMs: 290_000 })
-  expect(ended.stdout, ended.stderr).toMatch(/every deposit counts +finally +violated/)
+  expect(ended.stdout, ended.stderr).toMatch(/VIOLATED: every deposit counts \(finally\)/)
   expect(ended.stdout).toMatch(/update accounts set balance = 5 /)
   expect(ended.stdout).toMatch(/update accounts set balance = 10 /)
   expect(ended.code).toBe(1)

@@ -258,7 +258,7 @@ describe('ioredis without resending leaves a command pending when its connection
     const command = ['check', programPath('ioredis-resend.check.mjs'), '--workers', '1']
     const { code, stdout } = await faultline(command, LONG)
     expect(code).toBe(1)
-    expect(stdout).toMatch(/once .*violated: 'no operation hangs'/)
+    expect(stdout).toMatch(/VIOLATED: no operation hangs.*Found: config once/s)
     const resending = await faultline([...command, '--config', 'resending'], LONG)
     expect(resending.stdout).toContain('VIOLATED: counts at most once')
     expect(resending.stdout).toContain('ioredis-resend.mjs:6')

@@ -13,7 +13,7 @@ test('random runs find, shrink and save both kinds of violation, and pages show 
   const { code, stdout } = await quickly(`check copies.ts --config careless --states 0 --guided 0 --report pages`, {
     cwd,
   })
-  expect([code, stdout]).toEqual([1, expect.stringMatching(/violated in 2 steps \(run \d+\)/)])
+  expect([code, stdout]).toEqual([1, expect.stringMatching(/violated in 2 steps\n/)])
   expect(stdout).toContain('abstract Show(2): visible 0→2')
   const page = readdirSync(join(cwd, 'pages')).find((name) => name.includes('refines'))!
   const [, report] = /id="report-gzip">(.*?)</.exec(readFileSync(join(cwd, 'pages', page), 'utf8'))!

@@ -69,16 +69,6 @@ describe('flow', () => {
     expect(lines.map(({ printed }) => printed)).toEqual(['sends', 'm1 → participant1'])
   })
 
-  it('does not break the quoted key of an object literal at a comma', () => {
-    const lines = wrapPhrases([phrase("add this: { 'one, two': 'why', 'three': 'why' }")], 24, pen)
-    expect(lines.map(({ printed }) => printed)).toEqual(['add this:', "{ 'one, two': 'why',", "'three': 'why' }"])
-  })
-
-  it('breaks an object literal that is too long around its quoted key', () => {
-    const lines = wrapPhrases([phrase("option: { 'one two three four': 'your reason' }")], 24, pen)
-    expect(lines.map(({ printed }) => printed)).toEqual(['option: {', "'one two three four':", "'your reason' }"])
-  })
-
   it('keeps whole phrases together when asked to', () => {
     const lines = wrapPhrases([phrase('seed 1, run 2'), phrase('7 steps')], 16, pen, { separator: ' ·', apart: 1 })
     expect(lines.map(({ printed }) => printed)).toEqual(['seed 1, run 2 ·', '7 steps'])

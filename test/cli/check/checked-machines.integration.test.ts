@@ -21,9 +21,18 @@ test("a machine's violation is shrunk to a shortest run and described by its act
   expect(stdout).toMatch(
     /^✗ VIOLATED: .* · basket\n {2}Nothing was paid, and 2 kinds of fruit were seen\.?\n\n {3}0 start +paid 0; held \{\}; seen \{\}\n {3}1 Take\((apple|pear)\) +held \+ \1; seen \+ \1;\s+\S*basket\.ts:21\n✗ {2}2 .*\n\n {2}Found: config \S+; 2 steps \(shrunk from \d+\), the shortest\n/,
   )
-  expect(stdout).toMatch(/eventually +proved/)
+  const { stdout: table } = await quickly([
+    'check',
+    `${BASKET}/basket`,
+    '--config',
+    'small',
+    '--runs',
+    '500',
+    '--quiet',
+  ])
+  expect(table).toMatch(/eventually +proved/)
   // Protocol terms must not appear.
-  expect(stdout).not.toMatch(/message|handler|deliver|node|fault(?!line)|\(start\)/)
+  expect(stdout + table).not.toMatch(/message|handler|deliver|node|fault(?!line)|\(start\)/)
 })
 
 test('the JSON has the same fields as for protocols, and the same state count as exhaust', async () => {

@@ -20,7 +20,7 @@ describe('a broken contract', () => {
     const targets = await targetsOf(ROUNDS)
     const skipped = { runs: 0, verdict: 'unknown', properties: [{ verdict: 'unknown', cause: 'skipped' }] }
     expect(targets).toMatchObject([skipped, skipped, skipped, { config: 'duplicating', verdict: 'invalid' }, skipped])
-    const { code, stdout } = await quickly(`check ${ROUNDS} --no-database`)
+    const { code, stdout } = await quickly(`check ${ROUNDS} --no-database --verbose`)
     expect(code).toBe(1)
     expect(flat(stdout)).toContain(
       'the contract is violated, so 1 planted bug and 3 configurations were not checked: large, small, larger',
@@ -39,7 +39,7 @@ describe('a broken contract', () => {
   })
 
   // Without a first search, later targets are already running when the violation is found.
-  test.each([`${LEMMA} --guided 0`, `${ROUNDS} --guided 0 --depth 8`])(
+  test.each([`${LEMMA} --guided 0`, `${ROUNDS} --guided 0 --depth 8 --quiet`])(
     'gives the same report on any number of workers: %s',
     async (command) => {
       const one = await faultline(`check ${command} --no-database --workers 1`)
@@ -51,7 +51,7 @@ describe('a broken contract', () => {
   test('leaves the work that a flag asks for, and the report does not repeat the violation', async () => {
     const targets = await targetsOf(`${LEMMA}/broken --runs 50`)
     expect(targets.map(({ properties }) => properties[1]!.verdict)).toEqual(['invalid', 'invalid'])
-    const { stdout } = await quickly(`check ${LEMMA}/broken --runs 50 --no-database`)
+    const { stdout } = await quickly(`check ${LEMMA}/broken --runs 50 --no-database --quiet`)
     expect(stdout.match(/violated: 'keeps its limit'/g)).toHaveLength(1)
     expect(stdout).toContain('✗ also violated in fast\n')
   })
@@ -65,7 +65,7 @@ describe('a broken contract', () => {
     // The failure of `slow` is now fixed, but only a check of that configuration may conclude that.
     const file = join(cwd, 'lemma-first.ts')
     writeFileSync(file, readFileSync(file, 'utf8').replace('< 2,', '< 9,').replace('limit: 4', 'limit: 6'))
-    const { stdout } = await faultline('check lemma-first.ts/broken', { cwd })
+    const { stdout } = await faultline('check lemma-first.ts/broken --verbose', { cwd })
     expect(flat(stdout)).toContain('the contract is violated, so 1 configuration was not checked: slow')
     expect(failures()).toEqual(saved)
   })

@@ -36,14 +36,14 @@ test('once a model has failed, its other configurations get only what a flag ask
   expect(large).toMatchObject({ runs, verdict: 'valid', proved: false, endedByViolation: true })
   expect(small).toMatchObject({ proved: true })
   expect(small).not.toHaveProperty('endedByViolation')
-  const { stdout } = await quickly(`check ${FILE} ${flags}`)
+  const { stdout } = await quickly(`check ${FILE} ${flags} --verbose`)
   expect(stdout.replace(/\s+/g, ' ')).toContain('A violation ended the search of the other configurations')
 })
 
 const MANY = model('many-configurations.ts')
 
 test('proved configurations leave their share to the open one', { tags: ['long'] }, async () => {
-  const { code, stdout } = await quickly(`check ${MANY}/oneOpen --guided 0 --no-database`)
+  const { code, stdout } = await quickly(`check ${MANY}/oneOpen --guided 0 --no-database --verbose`)
   expect(Number(/violated: 'no rare hash' \(30 steps, run (\d+)\)/.exec(stdout)![1])).toBeGreaterThan(20_000 / 8)
   expect(code).toBe(1)
 })

@@ -61,7 +61,7 @@ test('a violation has a shortest trace that replays; --all decides the other pro
   expect(trace.why).toEqual(['2 pings arrived → that is 1 too many.', 'Last changed: b.pings @3.'])
   const [replayed, all] = await Promise.all([
     quickly(['replay', file], { cwd }),
-    exhaust('violated --all --out elsewhere', 'verdicts.ts', { cwd }),
+    exhaust('violated --all --out elsewhere --verbose', 'verdicts.ts', { cwd }),
   ])
   expect(replayed.code).toBe(1)
   expect(all.stdout).toContain('violated in 3 steps (the shortest)')
@@ -216,7 +216,7 @@ test('depth-first search finds the same states, and does not claim shortest coun
   const [all, violated, text, stopped] = await Promise.all([
     exhaust('pingSuite --search depth-first --json', 'ping.ts'),
     exhaust('violated --search depth-first --json --no-database', 'verdicts.ts'),
-    exhaust('violated --search depth-first --no-database', 'verdicts.ts'),
+    exhaust('violated --search depth-first --no-database --verbose', 'verdicts.ts'),
     exhaust('pingSuite --search depth-first --states 20', 'ping.ts'),
   ])
   expect(output(all!)).toMatchObject({

@@ -67,7 +67,7 @@ test('depth-first search of a machine finds the same states, and a solution that
   const solution = properties.find(({ verdict }) => verdict === 'invalid')!.counterexample!
   expect(solution).toMatchObject({ minimality: 'unshrunk' })
   expect(solution.steps.at(-1)!.state).toMatchObject({ big: 4 })
-  const { stdout } = await quickly(['exhaust', 'specs/die-hard', '--search', 'depth-first'])
+  const { stdout } = await quickly(['exhaust', 'specs/die-hard', '--search', 'depth-first', '--verbose'])
   expect(stdout).toContain(`violated in ${solution.length} steps, expected`)
 })
 

@@ -18,7 +18,7 @@ test('a proof reports the states, and names the declaration that it verified', a
 
 test('a counterexample is saved, replays, and does not claim to be shortest', async () => {
   const cwd = folder()
-  const command = `exhaust two-phase-commit/decision-not-logged ${SYMBOLIC} --out here`
+  const command = `exhaust two-phase-commit/decision-not-logged ${SYMBOLIC} --out here --verbose`
   const { code, stdout } = await quickly(command, { cwd })
   expect(code).toBe(1)
   expect(stdout).toMatch(/violated in \d+ steps, expected/)

@@ -30,7 +30,7 @@ const [removed, added] = blocks(PAGE, 'diff')[0]!
   .map((line) => line.slice(1))
 
 test.each([
-  ['the optimisation loses an entry', source.replace(removed!, added!), exhaust, 1, `${violation}violated in 20 steps`],
+  ['the optimisation loses an entry', source.replace(removed!, added!), exhaust, 1, `${violation}; 20 steps`],
   ['the fix is proved', source, exhaust, 0, proof],
   ['it is proved with faults', source, withFaults, 0, 'every reachable state'],
   ['a forgotten vote is caught', source, mutate, 0, mutation],

@@ -73,7 +73,8 @@ test('a report says that its violations are known only if all are, and wraps the
   const cwd = projectWith(modelWith({ refuted: JSON.stringify({ small: REASON }) }))
   const known = await quickly([...CHECK, '--config', 'small'], { cwd })
   expect(known.code).toBe(1)
-  expect(known.stdout).toMatch(
+  expect(known.stdout).toContain('Expected of this configuration: ')
+  expect((await quickly([...CHECK, '--config', 'small', '--quiet'], { cwd })).stdout).toMatch(
     /\n✗ Found 1 violation in payments \(small\), known for this design: 'charged once'\.\n {2}Exit code 1; --expected gives 0\.\n$/,
   )
   expect((await quickly([...CHECK, '--config', 'small', '--expected'], { cwd })).code).toBe(0)

@@ -66,7 +66,7 @@ function copyOf(project: string): string {
 test('a report names each violation and each expectation once', async () => {
   const { stdout } = await quickly('check quorum-store --runs 300 --states 0', { cwd: folder() })
   for (const text of ['sequential', 'one read may return']) expect(flowed(stdout).split(text), text).toHaveLength(2)
-  expect(stdout).toContain('✗ 4 violated, as expected: monotonic-reads, causal, sequential, linearizable')
+  expect(stdout).toContain('✗ 4 violated: monotonic-reads, causal, sequential, linearizable')
   expect(stdout).not.toContain("write '', value ∅}, stored")
 })
 

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest'
 import { model, quickly } from '../run.js'
 
-const exhaustOf = (name: string, config = 'sole-participant') =>
-  quickly(['exhaust', `${model('commit-outcomes.ts')}/${name}`, '--config', config, '--workers', '1'])
+const exhaustOf = (name: string, config = 'sole-participant', ...flags: string[]) =>
+  quickly(['exhaust', `${model('commit-outcomes.ts')}/${name}`, '--config', config, '--workers', '1', ...flags])
 
 test.each([
   ['failsAll', 'Every request failed'],
@@ -23,7 +23,7 @@ test.each(['refusesSecond', 'repeatsDecision', 'keepsVote'])('%s keeps it', asyn
 
 // With a sole participant there are two clients, and the second request repairs the loss of a message.
 test('a coordinator that waits for a lost vote forever violates it', async () => {
-  const { code, stdout } = await exhaustOf('neverTimesOut', 'willing')
+  const { code, stdout } = await exhaustOf('neverTimesOut', 'willing', '--quiet')
   expect(stdout).toMatch(/✗ every client gets a response +finally/)
   expect(code).toBe(1)
 })

@@ -15,11 +15,14 @@ const against = (name: string, ...flags: string[]) =>
   quickly(['check', `${FILE}/${name}`, '--against', `${FILE}/original`, '--runs', '20', ...flags])
 
 /** Checks a suite in one configuration, and replays its counterexample on the original. */
-async function checkAndReplay(name: string, config: string) {
+async function checkAndReplay(name: string, config: string, ...flags: string[]) {
   const cwd = folder()
-  const checked = await quickly(['check', `${FILE}/${name}`, '--config', config, '--runs', '50', '--out', 'out'], {
-    cwd,
-  })
+  const checked = await quickly(
+    ['check', `${FILE}/${name}`, '--config', config, '--runs', '50', '--out', 'out', ...flags],
+    {
+      cwd,
+    },
+  )
   const [, trace] = /faultline replay (\S+)/.exec(checked.stdout)!
   const replayed = await quickly(['replay', trace!, '--against', `${FILE}/original`], { cwd })
   return { checked: flowed(checked.stdout), replayed: flowed(replayed.stdout) }
@@ -50,10 +53,10 @@ test('--against names the configurations that it does not compare', async () => 
 })
 
 test('a finally property is judged in the base once that is quiescent', async () => {
-  const curt = await checkAndReplay('curt', 'plain')
+  const curt = await checkAndReplay('curt', 'plain', '--verbose')
   expect(curt.checked).toContain('expected (inherited from parcels)')
   expect(curt.replayed).toContain('is violated in the base, once that has run on to quiescence')
-  const silent = await checkAndReplay('silent', 'plain')
+  const silent = await checkAndReplay('silent', 'plain', '--verbose')
   expect(silent.checked).toContain('original parcels cannot violate this property')
   expect(silent.checked).toContain("acceptedAnomalies: { 'the depot is informed': 'your reason' }")
 })

@@ -17,7 +17,7 @@ test('a pass that a caught bug cut short gets no tick and no level, in text and 
 
 test('a configuration that the failure of another one skipped is not shown as a pass', async () => {
   const cwd = folder()
-  const { stdout } = await quickly(`check ${FILE}/sizes --junit j.xml`, { cwd })
+  const { stdout } = await quickly(`check ${FILE}/sizes --junit j.xml --quiet`, { cwd })
   expect(stdout).toMatch(/2 configurations were not checked.*: small, large/)
   expect(stdout).not.toContain('✓')
   expect(readFileSync(join(cwd, 'j.xml'), 'utf8').match(/<skipped /g)).toHaveLength(2)
@@ -25,7 +25,7 @@ test('a configuration that the failure of another one skipped is not shown as a 
 
 test('a configuration that the failure of another one ended is not shown as a pass', async () => {
   const cwd = folder()
-  const { stdout } = await quickly(`check ${FILE}/sizes --guided 100 --junit j.xml --report pages`, { cwd })
+  const { stdout } = await quickly(`check ${FILE}/sizes --guided 100 --junit j.xml --report pages --quiet`, { cwd })
   expect(stdout).toMatch(/· large +1 property cut short/)
   expect(stdout).toMatch(/✓ small +1 property proved/)
   expect(readFileSync(join(cwd, 'j.xml'), 'utf8').match(/<skipped /g)).toHaveLength(1)
@@ -35,7 +35,7 @@ test('a configuration that the failure of another one ended is not shown as a pa
 test('Scope includes a fault that only guided search or a saved failure had', async () => {
   const cwd = folder()
   for (const flags of ['--guided 2000', '--guided 0']) {
-    const { stdout } = await quickly(`check ${FILE}/faulty --runs 1 --states 0 ${flags}`, { cwd })
+    const { stdout } = await quickly(`check ${FILE}/faulty --runs 1 --states 0 --verbose ${flags}`, { cwd })
     expect(stdout).toMatch(/violated in \d+ steps[\s\S]*Scope .* 1 duplicated message/)
     expect(stdout).not.toMatch(/duplication.* did not occur/)
   }

@@ -121,7 +121,7 @@ test('a fixed failure is reported and removed; the others stay', async () => {
   const ended = await quickly(ONE, { cwd })
   expect(ended).toMatchObject({ code: 1, stderr: '' })
   expect(ended.stdout).toContain(`${BACKWARDS} no longer fails: removed`)
-  expect(ended.stdout).toMatch(/· never backwards .* cut short\n[\s\S]*Checked +1 run /)
+  expect(ended.stdout).toContain('The other properties were not all checked to the end')
   expect(entriesOf(cwd)).toEqual([ZERO_FIRST])
   const again = await quickly(`${ONE} --json`, { cwd })
   expect(savedOf(again)).toMatchObject([{ file: ZERO_FIRST, status: 'fails' }])

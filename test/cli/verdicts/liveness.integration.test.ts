@@ -74,7 +74,7 @@ test('check searches for lassos, and states the bounds of a pass', async () => {
   expect(bounded.stdout.replace(/\s+/g, ' ')).toMatch(
     /Not checked .*liveness beyond 5,000 states .*in runs that need more than 2 timeouts/,
   )
-  const violated = await quickly(['check', ...DUEL.slice(1), '--runs', '1'])
+  const violated = await quickly(['check', ...DUEL.slice(1), '--runs', '1', '--verbose'])
   expect(violated.code).toBe(1)
   expect(violated.stdout).toMatch(/steps 3 to 6 repeat forever[\s\S]*violated in 6 steps \(found by search\), expected/)
 })

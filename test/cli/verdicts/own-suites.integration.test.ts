@@ -74,11 +74,11 @@ test('a stored witness counts only while the model and the budgets confirm it', 
   const options = expecting('noisy', 'violated')
   const cwd = project({ options })
   const check = (flags = '') => faultline(`${CHECK} --config noisy --workers 1 ${flags}`, { cwd })
-  expect((await check()).stdout).not.toContain('stored run')
-  expect((await check()).stdout).toMatch(/violated in a stored run, expected.*reached\n/s)
+  expect((await check('--verbose')).stdout).not.toContain('stored run')
+  expect((await check('--verbose')).stdout).toMatch(/violated in a stored run, expected.*reached in a stored run/s)
   expect((await check('--faults {"duplication":0}')).code).toBe(1)
   project({ options, step: '1' }, cwd)
-  const mended = await check()
+  const mended = await check('--verbose')
   expect([mended.code, mended.stdout.includes('stored run')]).toEqual([1, false])
 
   project({ options }, cwd)
@@ -92,7 +92,7 @@ test('a stored run is judged against the properties that must hold', async () =>
   const check = (flags = '') => faultline(`${CHECK} --config noisy --workers 1${flags}`, { cwd })
   await check()
   project({ options: `${expecting('noisy', 'violated')}), always('added', ({ nodes }) => nodes.sink[0].n < 3` }, cwd)
-  expect((await check(' --depth 2')).stdout).toMatch(
+  expect((await check(' --depth 2 --verbose')).stdout).toMatch(
     /VIOLATED: added.*added +always +violated in 4 steps \(in a stored run\)/s,
   )
 })
@@ -215,9 +215,9 @@ test('a known violation gets a trace only if one is asked for', async () => {
 
 test('a property is shrunk once, in the same configuration on any number of workers', async () => {
   // Because a flag asks for work, the first violation does not end the suite.
-  const check = (flags: string) => quickly(`${CHECK} --runs 2000 ${flags}`, { cwd: project({ limit: 1 }) })
+  const check = (flags: string) => quickly(`${CHECK} --runs 2000 --quiet ${flags}`, { cwd: project({ limit: 1 }) })
   const { stdout } = await check('--workers 1')
-  expect(stdout).toMatch(/calm +violated: 'bounded' \(2 steps, found by guided search\)\n.*also violated in noisy/)
+  expect(stdout).toMatch(/calm +violated: 'bounded' \(2 steps\)\n.*also violated in noisy/)
   expect((await check('--workers 2')).stdout).toBe(stdout)
   const countTraces = async (flags: string) => {
     const cwd = project({ limit: 1 })

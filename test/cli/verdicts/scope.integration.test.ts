@@ -9,7 +9,7 @@ const check = (file: string, flags = '', cwd = folder()) =>
 
 describe('beyond the declared bounds', () => {
   test('a violation with one more timeout fails the check', async () => {
-    const { code, stdout } = await check(`${RETRY_WINDOW}/oneRetry`)
+    const { code, stdout } = await check(`${RETRY_WINDOW}/oneRetry`, '--verbose')
     expect(code).toBe(1)
     expect(stdout).toContain('VIOLATED: charged at most once')
     expect(oneLine(stdout)).toContain('Scope 1 shop, 1 bank; no faults, at most 1 timeout ')
@@ -52,8 +52,8 @@ test('runs with late messages find a write-back that is too short, and --path re
   expect(found.lateRuns).toBeGreaterThan(0)
   const [again] = JSON.parse((await check(file, `--path ${run} --states 0 --json`)).stdout).targets
   expect(again.counterexample).toMatchObject({ run, length })
-  const { stdout } = await check(file, `--path ${run} --states 0`)
-  expect(oneLine(stdout)).toContain(`a run with late messages, --path ${run}`)
+  const { stdout } = await check(file, `--path ${run} --states 0 --verbose`)
+  expect(oneLine(stdout)).toContain(`a run with long delays, --path ${run}`)
 })
 
 describe('a suite that lists its expected violations by name', () => {

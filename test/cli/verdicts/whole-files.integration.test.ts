@@ -40,7 +40,7 @@ test('a planted liveness bug that is not searched is undecided, with a command t
   const ended = await check(`${FILE}/never-counts`, '--states', '0', '--expected', '--json')
   const { notTried } = contract<Whole>(ended, 'check')
   expect(ended.code).toBe(2)
-  const { code, stdout } = await quickly(notTried![0]!.command.split(' ').slice(1).concat('--no-database'))
+  const { code, stdout } = await quickly(notTried![0]!.command.split(' ').slice(1).concat('--no-database', '--verbose'))
   expect(code).toBe(1)
   expect(stdout).toMatch(/✗ the first server counts both +eventually\s+violated in/)
 })
@@ -62,7 +62,7 @@ test('an unexpected violation is drawn once; other results get one line each, an
 })
 
 test('a violation is drawn before the results; expected ones are counted, with a command that draws one', async () => {
-  const { stdout } = await check(FILE, '--expected')
+  const { stdout } = await check(FILE, '--expected', '--verbose')
   const at = (text: string) => stdout.indexOf(text)
   expect(at('VIOLATED: ')).toBeGreaterThan(-1)
   expect(at('✗ repeated ')).toBeGreaterThan(at('VIOLATED: '))
@@ -139,15 +139,15 @@ const searched = (name: string, ...more: readonly string[]) =>
 
 test('the search finds a violation that needs one exact order, and reports it like one from a run', async () => {
   const cwd = folder()
-  const { code, stdout } = await quickly(['check', `${SAFE}/small`, '--runs', '50'], { cwd })
+  const { code, stdout } = await quickly(['check', `${SAFE}/small`, '--runs', '50', '--verbose'], { cwd })
   expect(code).toBe(1)
   expect(stdout).toMatch(/✗ the safe stays shut {2}always {5}violated in 8 steps \(found by search\)\n/)
-  expect(stdout).toContain('8 steps, the shortest')
+  expect(stdout).toContain('8 steps; shortest possible')
   const saved = Object.keys(filesIn(cwd))
   expect(saved).toEqual(['.faultline/small-safe.only.the-safe-stays-shut.json'])
   // The next check replays it first.
   const again = await quickly(['check', `${SAFE}/small`, '--runs', '1'], { cwd })
-  expect(again.stdout).toContain(`(again, from ${saved[0]})`)
+  expect(again.stdout).toContain(`${saved[0]} still fails`)
   const none = await searched('small', '--states', '0')
   expect(none.code).toBe(0)
   expect(none.stdout).not.toMatch(/all states within|reachable state/)

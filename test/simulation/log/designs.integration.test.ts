@@ -19,14 +19,14 @@ test.each([
   [example('s3-sink'), 'buggy', ['no duplicates', 'no loss']],
   [example('orders'), 'default', ['no duplicates']],
 ])('%s, %s, violates %j', async (file, config, violated) => {
-  const { code, stdout, stderr } = await run('check', file, config)
+  const { code, stdout, stderr } = await run('check', file, config, '--quiet')
   expect(stdout.match(/(?<=✗ ).*?(?= +(always|finally) +violated)/g), stdout + stderr).toEqual(violated)
   expect(code).toBe(1)
 })
 
 test('the buggy iceberg also repeats a file, in a run that is longer than the one that ends its check', async () => {
   const { code, stdout, stderr } = await run('check', example('iceberg'), 'buggy', '--property', 'no duplicates')
-  expect(stdout, stderr).toMatch(/no duplicates +always +violated/)
+  expect(stdout, stderr).toMatch(/VIOLATED: no duplicates \(always\)/)
   expect(code).toBe(1)
 })
 

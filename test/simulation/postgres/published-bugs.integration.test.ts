@@ -13,9 +13,9 @@ const SLOW = { hangMs: 290_000 }
 const UNTIL_FOUND = ['--bail', '--states', '0']
 
 test.each([
-  ['graphile-worker', 1, /addJob returns a job +always +violated/, UNTIL_FOUND],
-  ['knex', 1, /there is one lock row +always +violated/, []],
-  ['pg-boss-old', 1, /a queued job can be fetched +always +violated/, UNTIL_FOUND],
+  ['graphile-worker', 1, /VIOLATED: addJob returns a job \(always\)/, UNTIL_FOUND],
+  ['knex', 1, /VIOLATED: there is one lock row \(always\)/, []],
+  ['pg-boss-old', 1, /VIOLATED: a queued job can be fetched \(always\)/, UNTIL_FOUND],
   ['pg-boss-fixed', 0, /a queued job can be fetched +always +passed\n.*Checked +100 runs/s, []],
 ] as const)('%s exits with %i', async (name, code, verdict, flags) => {
   const ended = await faultline(['check', programPath(`published/${name}.check.mjs`), ...flags], SLOW)
