@@ -80,7 +80,9 @@ test('a failure of liveness, and one of a machine, are as brief', async () => {
   await expectBrief('check specs/die-hard')
 })
 
-test('only --verbose says how to give up a guarantee, and then on one line, even on a narrow terminal', { tags: ['long'] }, async () => {
+test('only --verbose says how to give up a guarantee, and then on one line, even on a narrow terminal', {
+  tags: ['long'],
+}, async () => {
   const name = "a replica's value reflects its own updates, and some of the others"
   const file = fileWith(
     `import { suite, vocabularyOf } from 'faultline'

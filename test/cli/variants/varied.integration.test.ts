@@ -74,7 +74,7 @@ test('a handler that does nothing is found among the steps that could follow the
 })
 
 test('an expectation that the base does not have is not said to lapse', async () => {
-  const { checked } = await checkAndReplay('idle', '{"reminds":true,"route":2}')
+  const { checked } = await checkAndReplay('idle', '{"reminds":true,"route":2}', '--verbose')
   expect(checked).toContain('a new anomaly, not inherited from parcels')
   expect(checked).not.toContain('expectation inherited')
 })

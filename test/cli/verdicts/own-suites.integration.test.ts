@@ -74,11 +74,11 @@ test('a stored witness counts only while the model and the budgets confirm it', 
   const options = expecting('noisy', 'violated')
   const cwd = project({ options })
   const check = (flags = '') => faultline(`${CHECK} --config noisy --workers 1 ${flags}`, { cwd })
-  expect((await check('--verbose')).stdout).not.toContain('stored run')
-  expect((await check('--verbose')).stdout).toMatch(/violated in a stored run, expected.*reached in a stored run/s)
+  expect((await check()).stdout).not.toContain('stored run')
+  expect((await check()).stdout).toMatch(/violated in a stored run, expected.*reached\n/s)
   expect((await check('--faults {"duplication":0}')).code).toBe(1)
   project({ options, step: '1' }, cwd)
-  const mended = await check('--verbose')
+  const mended = await check()
   expect([mended.code, mended.stdout.includes('stored run')]).toEqual([1, false])
 
   project({ options }, cwd)
@@ -92,9 +92,7 @@ test('a stored run is judged against the properties that must hold', async () =>
   const check = (flags = '') => faultline(`${CHECK} --config noisy --workers 1${flags}`, { cwd })
   await check()
   project({ options: `${expecting('noisy', 'violated')}), always('added', ({ nodes }) => nodes.sink[0].n < 3` }, cwd)
-  expect((await check(' --depth 2 --verbose')).stdout).toMatch(
-    /VIOLATED: added.*added +always +violated in 4 steps \(in a stored run\)/s,
-  )
+  expect((await check(' --depth 2 --quiet')).stdout).toMatch(/✗ added +always +violated in 4 steps \(in a stored run\)/)
 })
 
 test.each([
