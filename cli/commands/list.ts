@@ -5,6 +5,7 @@ import { describeField, valuesText } from '../../kernel/index.js'
 import { catalogue, type Suite } from '../../properties/index.js'
 import { type Exhaustive, expectationIn, propertiesAndScriptsFor, requiredOutcome } from '../../properties/internal.js'
 import { actorSpecs, machineSpecs } from '../../properties/suites/specs/index.js'
+import { type AnomalyMatch, findAnomaly } from '../../runner/loading/anomalies/index.js'
 import {
   brokenFiles,
   CITED_SYSTEMS,
@@ -18,9 +19,8 @@ import {
   suitesOf,
   systemCalled,
 } from '../../runner/loading/index.js'
-import { type AnomalyMatch, findAnomaly } from '../../runner/loading/anomalies/index.js'
 import type { FlagsOf, OutputFlags } from '../../runner/options/index.js'
-import { EXIT, isVerbose, relativeTo, unknownName, UsageError } from '../../runner/platform/index.js'
+import { EXIT, isVerbose, relativeTo, UsageError, unknownName } from '../../runner/platform/index.js'
 import { systems } from '../../systems/audit/index.js'
 import { traceProperty } from '../../traces/index.js'
 import type { LIST_OPTIONS } from '../options.js'

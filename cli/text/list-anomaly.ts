@@ -1,5 +1,5 @@
 /** `faultline list <anomaly>`: the checks that show an anomaly, as text and as JSON. */
-import { type AnomalyMatch, listedAnomalyNames, type KnownViolation } from '../../runner/loading/anomalies/index.js'
+import { type AnomalyMatch, type KnownViolation, listedAnomalyNames } from '../../runner/loading/anomalies/index.js'
 import { faultlineCommand, isVerbose } from '../../runner/platform/index.js'
 import { listSection, paragraph, withCommand } from './list-summary.js'
 import type { Style } from './style.js'

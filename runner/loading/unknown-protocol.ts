@@ -3,8 +3,8 @@ import { findTypo } from '../../kernel/base/index.js'
 import type { Suite } from '../../properties/index.js'
 import { UsageError, unknownName } from '../platform/errors.js'
 import { faultlineCommand } from '../platform/shell-command.js'
-import { type CitedSystem, systemCalled } from './cited-systems.js'
 import { findAnomaly, findMisspeltAnomaly, findRelatedViolations, type KnownViolation } from './anomalies/index.js'
+import { type CitedSystem, systemCalled } from './cited-systems.js'
 import { protocolUsuallyCalled } from './usual-names.js'
 
 const CHECKS_MAX = 4

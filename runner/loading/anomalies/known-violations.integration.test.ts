@@ -2,11 +2,11 @@ import { expect, test } from 'vitest'
 import { catalogue } from '../../../properties/index.js'
 import { findCounterexample } from '../../../test/remedies.js'
 import { propertyTitle } from '../../../traces/index.js'
-import { LISTED_ANOMALIES } from './table.js'
 import { systemCalled } from '../cited-systems.js'
-import { findAnomaly } from './known-violations.js'
 import { expected, namedTarget } from '../targets.js'
 import { protocolUsuallyCalled } from '../usual-names.js'
+import { findAnomaly } from './known-violations.js'
+import { LISTED_ANOMALIES } from './table.js'
 
 const checksOf = (name: string) => findAnomaly(name, catalogue)!.checks
 
