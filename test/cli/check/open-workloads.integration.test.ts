@@ -159,7 +159,7 @@ export const worse = suite(writing('worse', (value) => value !== 3), base.proper
 
 test.each([
   ['same', 0, 'expected (inherited from open-register)'],
-  ['worse', 1, 'a new anomaly, not inherited from open-register'],
+  ['worse', 1, 'original open-register cannot violate this property'],
 ])('the variant %s is compared with its base in the workload of each violation', async (name, exitCode, says) => {
   const cwd = projectWith(MODEL)
   writeFileSync(join(cwd, 'variants.ts'), VARIANTS)
