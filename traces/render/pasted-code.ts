@@ -19,13 +19,13 @@ const FORMS = [
 /** It captures whole words, so that punctuation stays with the code. */
 const CODE = new RegExp(String.raw` ?(?<!\S)(\S*?(?:${FORMS.join('|')})\S*) ?`)
 
-export interface TextPart {
+interface SentencePiece {
   readonly text: string
   readonly isCode: boolean
 }
 
 /** Splits a text at the spaces before and after each piece of code. */
-export function splitAroundCode(text: string): TextPart[] {
+export function splitAroundCode(text: string): SentencePiece[] {
   const parts = text.split(CODE).map((part, i) => ({ text: part, isCode: i % 2 === 1 }))
   return parts.length === 1 ? parts : parts.filter((part) => part.text !== '')
 }
