@@ -129,7 +129,7 @@ test('the pages of a generated world say what it needs, and link to their index'
   const cwd = folder()
   const { stdout } = await quickly(`check ${model('worlds.ts')}/ownVariant --quick --workers 1 --report pages`, { cwd })
   const needs = /in a generated world\. [^.]*5 requests\./.exec(oneLine(stdout))![0]
-  const [command, option] = [/^To check it there: (.*)$/m, /\{ worlds: .*/].map((each) => each.exec(stdout)!.at(-1)!)
+  const [command, option] = [/^ *To check it there: (.*)$/m, /\{ worlds: .*/].map((each) => each.exec(stdout)!.at(-1)!)
   const file = readdirSync(join(cwd, 'pages')).find((name) => name.includes('generated-world'))!
   const { page } = await opened(join(cwd, 'pages', file), { hash: '#tab=what-if' })
   for (const text of [needs, command, option]) expect(await page.locator('.scope').textContent()).toContain(text)

@@ -25,7 +25,7 @@ describe('a bug beyond the declared bounds', () => {
     expect(code).toBe(exit)
     expect(oneLine(stdout)).toContain(`when the bounds of usual are raised. It was found with ${timeouts} timeouts.`)
     expect(stdout).toContain('add this option to the suite: { worlds: { bounds: { timeout: 2 } } }\n')
-    const again = await shell(`${/^To check it there: (?:npx )?(.*)$/m.exec(stdout)![1]!} --workers 1`, { cwd })
+    const again = await shell(`${/^ *To check it there: (?:npx )?(.*)$/m.exec(stdout)![1]!} --workers 1`, { cwd })
     expect(again.code).toBe(exit)
   })
 

@@ -17,7 +17,7 @@ describe('a variant that keeps the configurations of its base', () => {
     expect(code).toBe(1)
     expect(oneLine(stdout)).toContain('in a generated world. It was found with 4 participants.')
     expect(stdout).toContain('add this option to the suite: { worlds: { participants: 3 } }')
-    const again = await shell(/^To check it there: (?:npx )?(.*)$/m.exec(stdout)![1]!, { cwd })
+    const again = await shell(/^ *To check it there: (?:npx )?(.*)$/m.exec(stdout)![1]!, { cwd })
     expect(again.code).toBe(1)
     expect(again.stdout).toContain('VIOLATED: no participant commits while another aborts')
   })
@@ -161,7 +161,7 @@ describe('a failure that needs both size and time', () => {
     const { code, stdout } = await quickly(command, { cwd })
     expect(code).toBe(1)
     expect(oneLine(stdout)).toContain('It was found with 6 records and 86,401 ticks.')
-    const printed = /^To check it there: (?:npx )?(.*)$/m.exec(stdout)![1]!
+    const printed = /^ *To check it there: (?:npx )?(.*)$/m.exec(stdout)![1]!
     expect((await shell(`${printed} --no-database`, { cwd })).stdout).toContain('86,401 ticks pass')
     const { targets } = JSON.parse((await quickly(`${command} --json`, { cwd })).stdout)
     expect(targets.at(-1).saved).toMatchObject([{ status: 'fails' }])
