@@ -20,9 +20,11 @@ const CASES_IN_EVERY_RUN = [
 ]
 
 /** The cases whose table has an answer that is no longer right, with the present one. */
-const CHANGED_ANSWERS: Readonly<Record<string, Pick<Case, 'exitCodes' | 'pattern'>>> = {
+const CHANGED_ANSWERS: Readonly<Record<string, Partial<Case>>> = {
   // The mistake that the warning names now makes the verdict unknown.
   'inputs-liveness/set-compared-by-operator': { exitCodes: [2], pattern: '[Ww]arning' },
+  // If nothing has passed, only a verbose report says what was checked.
+  'inputs-effort/rounds-after-violation': { command: 'check model.ts --workers 1 --verbose' },
 }
 
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
