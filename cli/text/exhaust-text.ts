@@ -34,6 +34,7 @@ import {
 } from '../../runner/exhaust/index.js'
 import { hasOnlyScripts, type Target } from '../../runner/loading/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
+import { unreachedConstantsTexts } from '../../runner/summary/index.js'
 import type { Trace } from '../../traces/index.js'
 import { count, withCommas } from '../../traces/render/index.js'
 import { freeTimerGaps, unboundedTimerGaps } from './added-timers-text.js'
@@ -68,6 +69,7 @@ export function searchExtent(outcome: ExhaustOutcome, context: ExhaustContext, s
   const probed = passes.find(({ probedStates }) => probedStates !== undefined)?.probedStates
   const gaps = [
     ...settings.map(({ what }) => what),
+    ...unreachedConstantsTexts([context]),
     ...(describeLimitHit(report) === '' ? [] : [`the states beyond --${report.end}`, ...sampledProgress(passes)]),
     ...freeTimerGaps(report),
     ...unboundedTimerGaps(target, report),

@@ -112,7 +112,8 @@ export function verdictLines<Property extends PropertyVerdict>(
 
 function knownLines(known: readonly PropertyVerdict[], verdict: string, style: Style): string[] {
   if (known.length === 0) return []
-  const text = `${known.length} ${verdict}: ${known.map(shownTitle).join(', ')}`
+  const titles = known.map(shownTitle)
+  const text = `${known.length} ${verdict}: ${titles.join(titles.some((title) => title.includes(',')) ? '; ' : ', ')}`
   const lines = wrapWords(text, style.render.width - 4)
   return lines.map((line, i) => `${i === 0 ? style.mark('invalid') : ' '} ${line}`)
 }

@@ -21,10 +21,17 @@ import { type BatchRequest, Sampler } from '../random/sample/sampler.js'
 
 /** Every world with a long workload passes a constant up to this. */
 const SMALL_MAX = 12
+/** A comparison with a number up to this tests for a few items, such as the first or a majority, and is seldom a limit. */
+const FEW_MAX = 3
 const CLEAREST_FIRST: readonly Limited[] = ['collection', 'counter', 'unknown']
 
+export interface DesignConstants extends SourceConstants {
+  /** The smallest constant that may limit a size, which may be one of the small ones. `Infinity` if there is none. */
+  readonly leastLimit: number
+}
+
 /** Each world is a job of its own, and reading the source costs more than its runs. */
-const known = new WeakMap<Suite, Map<AnyProtocol, SourceConstants>>()
+const known = new WeakMap<Suite, Map<AnyProtocol, DesignConstants>>()
 
 /** `sizes` has each value above the small ones once. Those that are known to limit a size come first, in ascending order. */
 export function designConstantsOf({
@@ -33,12 +40,12 @@ export function designConstantsOf({
 }: {
   readonly suite: Suite
   readonly protocol: AnyProtocol
-}): SourceConstants {
-  const ofSuite = getOrInsert(known, suite, () => new Map<AnyProtocol, SourceConstants>())
+}): DesignConstants {
+  const ofSuite = getOrInsert(known, suite, () => new Map<AnyProtocol, DesignConstants>())
   return getOrInsert(ofSuite, protocol, () => readConstants(suite, protocol))
 }
 
-function readConstants({ properties }: Suite, protocol: AnyProtocol): SourceConstants {
+function readConstants({ properties }: Suite, protocol: AnyProtocol): DesignConstants {
   const { roles, configs } = protocol.definition
   // If one configuration has a small batch, the design is already checked with one.
   const settingAt = (path: readonly string[]): number | undefined => {
@@ -51,12 +58,14 @@ function readConstants({ properties }: Suite, protocol: AnyProtocol): SourceCons
     ...properties.filter(isSafety).map((each) => usedByProperty(each.name, declarationOf(each))),
   ].map((code) => findConstants(code, settingAt))
   const isUnknown = ({ limits }: SizeConstant): number => Number(limits === 'unknown')
-  const sizes = found
-    .flatMap((each) => each.sizes.filter(({ value }) => value > SMALL_MAX))
+  const limits = found.flatMap((each) => each.sizes.filter(({ value }) => value > FEW_MAX))
+  const sizes = limits
+    .filter(({ value }) => value > SMALL_MAX)
     .sort((a, b) => CLEAREST_FIRST.indexOf(a.limits) - CLEAREST_FIRST.indexOf(b.limits))
     .filter(({ value }, i, all) => all.findIndex((each) => each.value === value) === i)
     .sort((a, b) => isUnknown(a) - isUnknown(b) || a.value - b.value)
-  return { sizes, largest: Math.max(...found.map(({ largest }) => largest)) }
+  const leastLimit = Math.min(...limits.map(({ value }) => value))
+  return { sizes, leastLimit, largest: Math.max(...found.map(({ largest }) => largest)) }
 }
 
 /**

@@ -16,7 +16,7 @@ import { isChangedAnswer } from '../judging/held-answers.js'
 import { findLikelyStall } from '../liveness/progress/index.js'
 import { CALL_WORK, workOfStep } from '../random/first/index.js'
 import { Sampler } from '../random/sample/sampler.js'
-import { FIRST_LONG_RUN, firstLeapingRunAt } from '../walks/schedulers/index.js'
+import { FIRST_BACKLOG_RUN, FIRST_LONG_RUN, firstLeapingRunAt } from '../walks/schedulers/index.js'
 import { leapingClockOf } from './world-time.js'
 
 /** A run is cut short at this much work. With a network that repeats messages, one step may call hundreds of handlers. */
@@ -49,6 +49,8 @@ export interface WorldOptions {
   readonly faults?: Readonly<Record<string, number>> | undefined
   /** The scales of leaps at which each run is made, in ascending order. Default: none, so that time stays within the horizon. */
   readonly scales?: readonly number[]
+  /** Whether the runs begin with a backlog. Time does not leap in those. */
+  readonly hasBacklog?: boolean
 }
 
 export class WorldRuns {
@@ -68,13 +70,13 @@ export class WorldRuns {
     protocol: AnyProtocol,
     private readonly properties: readonly AnyProperty[],
     config: string | object,
-    { depth, faults, scales = [] }: WorldOptions,
+    { depth, faults, scales = [], hasBacklog }: WorldOptions,
   ) {
     const time = scales.length > 0 && leapingClockOf(buildCluster(protocol, { config }), scales)
     // The check that repeats a failure has the guards, and the named configurations have had them too.
     this.sampler = new Sampler(protocol, properties, { config, ...(faults && { faults }), ...time, checkPurity: false })
     this.#depth = depth
-    this.#firstPaths = time ? scales.map(firstLeapingRunAt) : [FIRST_LONG_RUN]
+    this.#firstPaths = time ? scales.map(firstLeapingRunAt) : [hasBacklog ? FIRST_BACKLOG_RUN : FIRST_LONG_RUN]
   }
 
   /** A step is about one unit, and a call of a handler whose result was not cached is several more. */

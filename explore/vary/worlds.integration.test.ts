@@ -2,8 +2,9 @@
 import { expect, test } from 'vitest'
 import type { Suite } from '../../properties/index.js'
 import * as archives from '../../test/cli/models/archives.js'
+import * as outboxes from '../../test/cli/models/outboxes.js'
 import { own } from '../../test/cli/models/worlds.js'
-import { isLeapingRun } from '../walks/schedulers/index.js'
+import { isBacklogRun, isLeapingRun } from '../walks/schedulers/index.js'
 import { joinExtents, NO_WORLDS, ScenarioSpace, WorldChecker } from './index.js'
 
 /** Checks the worlds of a seed in order, up to the first that fails, and shrinks that. */
@@ -51,6 +52,16 @@ test('a constant is unreached only if no run came up to it', () => {
   expect(search(archives.thousand, 4).extent.unreached).toMatchObject([{ code: 'MOST', value: 1_000 }])
   expect(search(archives.hundred, 1).extent.unreached).toMatchObject([{ value: 100 }])
   expect(search(archives.hundred, 2).extent.unreached).toEqual([])
+})
+
+test('a bug that needs a crash at a backlog above a constant is found', () => {
+  const { shrunk } = search(outboxes.pageOfThirty, 24)
+  expect(shrunk).toMatchObject({ smallest: { orders: 31 }, property: 'every order is published' })
+  expect(isBacklogRun(shrunk!.path)).toBe(true)
+})
+
+test('a design that recovers its whole backlog passes', () => {
+  expect(search(outboxes.everyPage, 24).shrunk).toBeUndefined()
 })
 
 test('a model without a clock has no time', () => {

@@ -5,20 +5,20 @@
 import * as fc from 'fast-check'
 import { withDefaultSettings } from '../../kernel/base/index.js'
 import { type AnyProtocol, catchModelError, ModelError } from '../../kernel/index.js'
-import type { SourceConstants } from '../../kernel/user-code/source/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { isLimitedToHorizon } from '../../properties/internal.js'
 import type { Trace } from '../../traces/index.js'
 import { reproduceRun } from '../following/reproduce.js'
 import { storedRunOfTrace } from '../following/stored-run.js'
 import { FAST_CHECK_SETTINGS } from '../random/sample/fast-check-settings.js'
-import { designConstantsOf } from './design-constants.js'
+import { isBacklogRun } from '../walks/schedulers/index.js'
+import { type DesignConstants, designConstantsOf } from './design-constants.js'
 import { failureIn, type ShrunkWorld, shrinkWorld, type WorldFailure } from './shrink-world.js'
 import { smallerWorlds } from './smaller-worlds.js'
 import type { ScenarioSpace } from './space.js'
 import { stretch } from './stretch.js'
 import { extentOfWorld, NO_WORLDS, type WorldExtent } from './world-extent.js'
-import { type WorldOptions, WorldRuns } from './world-runs.js'
+import { type NumberedFailure, type WorldOptions, WorldRuns } from './world-runs.js'
 import { scalesOfRun, scalesOfWorld } from './world-time.js'
 
 type Config = Readonly<Record<string, unknown>>
@@ -59,7 +59,7 @@ const runSeed = ({ seed, index }: WorldRequest): number => (seed + index) | 0
 class Worlds extends fc.Arbitrary<Config> {
   constructor(
     private readonly space: ScenarioSpace,
-    private readonly constants: SourceConstants,
+    private readonly constants: DesignConstants,
     private readonly index: number,
   ) {
     super()
@@ -95,7 +95,7 @@ export function failsToo(
   property: AnyProperty | undefined,
   { config, faults, seed, path, depth, trace }: SharedFailure,
 ): boolean {
-  const options = { depth, faults, scales: scalesOfRun(path) }
+  const options = { depth, faults, scales: scalesOfRun(path), hasBacklog: isBacklogRun(path) }
   const runs = catchModelError(() => new WorldRuns(protocol, property ? [property] : [], config, options))
   if (runs instanceof ModelError) return false
   const { system, judge } = runs.sampler
@@ -109,7 +109,7 @@ export class WorldChecker {
   /** A copy of a model does not know its source, so it needs the `constants` of the original. */
   constructor(
     private readonly space: ScenarioSpace,
-    private readonly constants: SourceConstants = designConstantsOf(space),
+    private readonly constants: DesignConstants = designConstantsOf(space),
   ) {}
 
   check(request: WorldRequest): WorldResult {
@@ -121,8 +121,12 @@ export class WorldChecker {
     const options = { depth: request.depth, scales: mayLeap ? scalesOfWorld(request.index, constants.largest) : [] }
     const runs = typeof config === 'string' ? undefined : this.#runsIn(config, properties, options)
     if (runs === undefined) return { work: WORK.setup, extent: NO_WORLDS }
-    const found = runs.sample(runSeed(request), request.work ?? WORK.world)
-    const extent = extentOfWorld(runs.sampler.system.cluster, runs.made, constants.sizes)
+    const { cluster } = runs.sampler.system
+    const exceedsLimit = cluster.clients.flat().length > constants.leastLimit
+    const found =
+      runs.sample(runSeed(request), request.work ?? WORK.world) ??
+      (exceedsLimit ? this.#failureAfterBacklog(config, properties, request) : undefined)
+    const extent = extentOfWorld(cluster, runs.made, constants.sizes)
     const result = { work: WORK.setup + runs.work, extent }
     return found === undefined ? result : { ...result, failure: failureIn(config, runSeed(request), found) }
   }
@@ -130,13 +134,24 @@ export class WorldChecker {
   shrink(request: WorldRequest, failure: WorldFailure, shouldStop = (): boolean => false): ShrunkWorld {
     const worlds = new Worlds(this.space, this.constants, request.index)
     const isFailed = ({ name }: AnyProperty): boolean => (failure.property ?? name) === name
+    const options = { depth: request.depth, hasBacklog: isBacklogRun(failure.path) }
     return shrinkWorld(this.#generate(request), failure, {
       smallerThan: (config) => [...worlds.shrink(config)].map(({ value }) => value),
       abbreviate: (config) => this.space.abbreviate(config),
       runsIn: (config, scales) =>
-        this.#runsIn(config, this.#promisesIn(config).filter(isFailed), { depth: request.depth, scales }),
+        this.#runsIn(config, this.#promisesIn(config).filter(isFailed), { ...options, scales }),
       shouldStop,
     })
+  }
+
+  /** Makes one run. Its work is not counted, so that it displaces no world; it has the same limit as the world's other runs. */
+  #failureAfterBacklog(
+    config: string | object,
+    properties: readonly AnyProperty[],
+    request: WorldRequest,
+  ): NumberedFailure | undefined {
+    const runs = this.#runsIn(config, properties, { depth: request.depth, hasBacklog: true })
+    return runs?.sample(runSeed(request), runs.work + 1)
   }
 
   #generate({ seed, index }: WorldRequest): Config {

@@ -1,2 +1,2 @@
-/** The limits in a design that a check without generated worlds stayed below. They are only reported. */
-export { withUnreachedConstants } from './unreached.js'
+/** The limits in a design that `exhaust`, or a check without generated worlds, stayed below. They are only reported. */
+export { constantsBeyondScope, withUnreachedConstants } from './unreached.js'

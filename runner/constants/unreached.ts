@@ -1,4 +1,6 @@
 /** Generated worlds measure how near they come to the constants of a design. A suite that has had none is measured here. */
+import { DEPTH_DEFAULT } from '../../explore/index.js'
+import type { SizeConstant } from '../../kernel/user-code/source/index.js'
 import { BEYOND } from '../check/beyond/policy.js'
 import type { CheckPlan, TargetOutcome } from '../check/index.js'
 import type { Target } from '../loading/targets.js'
@@ -31,4 +33,15 @@ export async function withUnreachedConstants(
   }
   // The overview, a shard and a single run have no plan for worlds, and say nothing of sizes.
   return worlds === undefined ? outcomes : Promise.all(outcomes.map(add))
+}
+
+/** A proof holds for its scope, which may lie far below a limit of the design. */
+export async function constantsBeyondScope(
+  runner: JobRunner,
+  target: Target,
+  faults: Readonly<Record<string, number>> | undefined,
+): Promise<readonly SizeConstant[] | undefined> {
+  if (!isMeasured(target)) return undefined
+  const runs = { seed: 1, depth: DEPTH_DEFAULT, count: RUNS_MAX }
+  return tryJob(runner, { type: 'constants', configs: [{ target: wireTarget(target, faults), runs }] })
 }

@@ -7,6 +7,7 @@ import { coveredSteps } from '../../explore/exhaustive/index.js'
 import { toModel } from '../../explore/exhaustive/model/index.js'
 import { isLiveness, isQuiescenceProperty, isReachability, isScript } from '../../kernel/base/property-kinds/index.js'
 import { type BudgetName, budgetsJson } from '../../kernel/system/index.js'
+import type { SizeConstant } from '../../kernel/user-code/source/index.js'
 import { traceKind } from '../../traces/index.js'
 import type { LineCoverage } from '../causes/line-watch.js'
 import { rounded } from '../check/json.js'
@@ -40,6 +41,8 @@ export interface ExhaustContext {
   readonly isRequired?: boolean
   /** The lines of the user's model that never ran. */
   readonly unreached?: LineCoverage | undefined
+  /** After a pass, the limits in the user's model that a sample of runs in this scope stayed below. */
+  readonly unreachedConstants?: readonly SizeConstant[] | undefined
   /** Whether the search was interrupted or reached a limit, and has left a checkpoint. */
   readonly isResumable?: boolean
   /** The arguments of the command line that ran the search. */

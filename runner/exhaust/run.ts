@@ -11,6 +11,7 @@ import { EffectWatch, measureChange } from '../change/index.js'
 import { hasUnexpectedViolation } from '../check/goal.js'
 import { proofConditionOf } from '../check/proof.js'
 import type { FailingFaults } from '../check/wording/unchecked.js'
+import { constantsBeyondScope } from '../constants/index.js'
 import { type AdviceFilter, addAdvice } from '../counterexamples/advice.js'
 import { traceSaver } from '../counterexamples/save-traces.js'
 import { currentHost } from '../host/index.js'
@@ -152,12 +153,16 @@ function singleSearchRunner(
     const peakMemoryBytes = currentHost().memory.peak()
     const unreached = (await lines?.unreached([outcome]))?.unreached.get(outcome.target)
     const failingFaults = flags.suggestsFaults ? await failingFaultsAfter(pool, outcome, flags.faults) : undefined
+    const namesConstants = flags.suggestsFaults && outcome.verdict === 'valid' && outcome.interrupted === undefined
     const context = {
       files,
       faults: flags.faults,
       peakMemoryBytes,
       failingFaults,
       unreached,
+      unreachedConstants: namesConstants
+        ? await constantsBeyondScope({ pool, stop }, outcome.target, plan.faults)
+        : undefined,
       isResumable: await isResumable(outcome, flags),
     }
     return concluded(outcome, context, plan)

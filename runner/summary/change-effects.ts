@@ -78,7 +78,7 @@ function proofsText({ configs, effective, proved, provedAsBase }: EffectSummary)
   if (provedAsBase === 0) return undefined
   const which =
     proved === 1
-      ? 'the one with proofs'
+      ? 'the only one that has a proof'
       : `${provedAsBase === proved ? 'any' : provedAsBase} of the ${proved} with proofs`
   return `The change took effect in ${effective} of ${count(configs, 'configuration')}, but not in ${which}.`
 }

@@ -32,6 +32,15 @@ export const forLongRuns = (inner: Scheduler): Scheduler => ({
   begin: (system, random, depthMax) => new LongRunPolicy(inner.begin(system, random, depthMax), system, random),
 })
 
+/** Returns the index of a node. The role is drawn first, so that a sole coordinator is not lost among its participants. */
+export function drawVictim({ cluster: { nodes } }: System, random: RandomSource): number {
+  const role = pick([...new Set(nodes.map((node) => node.role))], random)
+  return pick(
+    nodes.flatMap((node, i) => (node.role === role ? i : [])),
+    random,
+  )
+}
+
 const isRecovery = (event: number): boolean => KINDS[kindOf(event)]!.isRecovery
 
 class LongRunPolicy implements Policy {
@@ -59,13 +68,8 @@ class LongRunPolicy implements Policy {
     this.#faultPercent = pick(FAULT_PERCENT, random)
     this.#timerPercent = pick(TIMER_PERCENT, random)
     this.#heldPercent = pick(HELD_PERCENT, random)
-    const { nodes, budgets } = system.cluster
-    // The role is drawn first, so that a sole coordinator is not lost among its participants.
-    const role = pick([...new Set(nodes.map((node) => node.role))], random)
-    this.#victim = pick(
-      nodes.flatMap((node, i) => (node.role === role ? i : [])),
-      random,
-    )
+    const { budgets } = system.cluster
+    this.#victim = drawVictim(system, random)
     const start = random.nextInt(1, pick(OUTAGE_WITHIN, random))
     this.#outageStart = this.#chance(OUTAGE_PERCENT) ? start : Infinity
     const hasPlenty = BUDGETS.some((name) => !isBound(name) && !isPartOfCrash(name) && budgets[name] >= BURSTS.budget)

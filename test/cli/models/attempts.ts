@@ -92,3 +92,15 @@ export const unlistedAndWrong = suite(payments('unlisted-and-wrong', { atLast: '
   listed,
   fewRetries,
 ])
+
+/** It gets generated worlds, in which the setting `retries` is raised. */
+export const withFields = suite(
+  protocol({
+    ...payments('with-fields', { atLast: 'new key', hasSetting: true }).definition,
+    fields: {
+      retries: { about: 'the most retries', least: 1, tried: 2 },
+      isCareless: { about: 'whether a double charge is accepted', values: [false, true] },
+    },
+  }),
+  [once],
+)

@@ -117,6 +117,16 @@ describe('a violation that a list of names cannot speak of', () => {
   })
 })
 
+test('the option that rules out a world with more timeouts also keeps the bound from being raised', async () => {
+  const cwd = projectWith('attempts.ts')
+  const command = 'check attempts.ts/withFields --quick --workers 1 --no-database'
+  const { stdout } = await quickly(command, { cwd })
+  expect(oneLine(stdout)).toContain('in a generated world')
+  const option = /add this option to the suite: (.*)$/m.exec(stdout)![1]!
+  writeFileSync(join(cwd, 'attempts.ts'), readFileSync(ATTEMPTS, 'utf8').replace(/\)\n$/, `  ${option},\n)\n`))
+  expect((await faultline(command, { cwd })).code).toBe(0)
+})
+
 describe.each(['fifth', 'fromSetting'])('the saved failure of %s', (name) => {
   const saved = (cwd: string) => readdirSync(join(cwd, '.faultline')).filter((file) => file.endsWith('.json'))
   /** A single run of one step finds nothing by itself. */

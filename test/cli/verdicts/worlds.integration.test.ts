@@ -180,6 +180,26 @@ test('a constant that no world reaches is named', async () => {
   )
 })
 
+test('exhaust names a constant beyond its scope', async () => {
+  const exhaust = (target: string) => quickly(`exhaust ${model(target)} --workers 1`, { cwd: folder() })
+  const { code, stdout } = await exhaust('archives.ts/thousand')
+  expect(code).toBe(0)
+  expect(oneLine(stdout)).toMatch(/Not checked .*the limit MOST = 1000 \(\S*archives\.ts:\d+\)/)
+  expect((await exhaust('archives.ts/fullAndOld')).stdout).not.toContain('the limit')
+})
+
+test('a recovery that sends only one page of its backlog fails, and is not advised to declare its sends durable', async () => {
+  const cwd = projectWith('outboxes.ts')
+  const { code, stdout } = await quickly('check outboxes.ts/pageOfTen --quick --workers 1 --no-database', { cwd })
+  expect(code).toBe(1)
+  expect(oneLine(stdout)).toContain('It was found with 11 orders.')
+  expect(oneLine(stdout)).toContain('sends event to broker (10 times)')
+  expect(oneLine(stdout)).toMatch(/In step \d+, service sends messages of that type again/)
+  expect(stdout).not.toContain('unsent: 0')
+  const again = await shell(/^ *To check it there: (?:npx )?(.*)$/m.exec(stdout)![1]!, { cwd })
+  expect(again.stdout).toContain('VIOLATED: every order is published')
+})
+
 test('a merge of shards tries the same worlds', async () => {
   const cwd = projectWith('worlds.ts')
   const { results } = await runShards('check worlds.ts/own', 2, cwd)

@@ -57,21 +57,28 @@ function fieldWords(
   return isPartial ? words.with(-1, `${words.at(-1)}, …`) : words
 }
 
+/** More sends than this that read alike, such as those of a batch, are counted instead of listed. */
+const REPEATS_MAX = 3
+
 /** `sends vote to server1`. A payload is shown here only if no later step shows it. */
 export function sendPhrases({ flights }: Scene, { event, sent }: TraceStep, limit: WidthLimit): Phrase[] {
   // Neither a forged message nor a copy is a send by the node.
   const own = event.type === 'forge' ? [] : sent.filter(({ copyOf }) => copyOf === undefined)
   const groups = new Map<string, typeof own>()
   for (const message of own) getOrInsert(groups, JSON.stringify(message.body), () => []).push(message)
-  return [...groups.values()].map((group) => {
+  const texts = [...groups.values()].map((group) => {
     const { body } = group[0]!
     const isShownLater = group.some(({ id }) => (flights.get(id)?.end?.how ?? 'undeliverable') !== 'undeliverable')
     const receivers = group.map(({ to }) => to).join(', ')
     const shape = shapeOf(body)
-    if (shape.kind !== 'reply')
-      return phrase(`sends ${(isShownLater ? messageType : valueWords)(body, limit)} to ${receivers}`)
-    if (shape.verb === REFUSED_VERB) return phrase(valueWords(body, limit))
-    return phrase(`replies to ${receivers}${isShownLater ? '' : `: ${valueWords(body, limit)}`}`)
+    if (shape.kind !== 'reply') return `sends ${(isShownLater ? messageType : valueWords)(body, limit)} to ${receivers}`
+    if (shape.verb === REFUSED_VERB) return valueWords(body, limit)
+    return `replies to ${receivers}${isShownLater ? '' : `: ${valueWords(body, limit)}`}`
+  })
+  return texts.flatMap((text, i) => {
+    const times = texts.filter((each) => each === text).length
+    if (times <= REPEATS_MAX) return phrase(text)
+    return texts.indexOf(text) === i ? phrase(`${text} (${times} times)`) : []
   })
 }
 
