@@ -22,7 +22,8 @@ test('library-script.ts draws the bug of the lock service, and proves the fix', 
 })
 
 test('it also runs in a checkout, where tsx compiles all our sources', { tags: ['long'] }, () =>
-  expectBugAndProof(REPOSITORY))
+  expectBugAndProof(REPOSITORY),
+)
 
 test('record-http-store.ts writes a history that is not linearizable', async () => {
   const cwd = folder()

@@ -22,7 +22,7 @@ test(
     expect(stdout.replace(/\n[\s┃║│╎]+/g, ' ')).toContain("at saga.ts:18: await ask(() => call('bank', 'charge', key))")
     expect(stdout).toMatch(/charged at most once +always +violated/)
     expect(stdout).toMatch(/no operation hangs +finally +cut short.*Checked +20 runs/s)
-    expect(stdout).toMatch(/^note: .*assumptions about random values/m)
+    expect(stdout).toMatch(/^note: .*shop draws random values/m)
   },
   LONG.testMs,
 )

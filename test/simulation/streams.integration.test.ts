@@ -224,11 +224,11 @@ describe('the command line', () => {
   test('saves a failure with its stream, repeats it there, and removes it once it is fixed', async () => {
     const cwd = projectOf(UNLUCKY)
     const { code, stdout, stderr } = await faultline('check app.check.js --workers 1', { cwd })
-    expect([code, stdout]).toEqual([1, expect.stringMatching(/found on stream \d+ of random values/)])
+    expect([code, stdout]).toEqual([1, expect.stringMatching(/their stream,\s+number [1-9]/)])
     const file = /again: faultline replay (\S+)/.exec(stdout + stderr)![1]!
     expect(JSON.parse(readFileSync(join(cwd, file), 'utf8')).stream).toBeGreaterThan(0)
     expect((await faultline(['replay', file], { cwd })).code).toBe(1)
-    expect((await faultline('check app.check.js --workers 1', { cwd })).stdout).toContain(`again, from ${file}`)
+    expect((await faultline('check app.check.js --workers 1', { cwd })).stdout).toContain(`${file} still fails`)
     write(cwd, "return Date.now() && 'good'")
     const fixed = await faultline('check app.check.js --workers 1', { cwd })
     expect(fixed.stdout + fixed.stderr).toContain('no longer fails')
@@ -245,6 +245,6 @@ describe('the command line', () => {
     const { results } = await runShards(command, 2, cwd)
     const merged = await quickly(['merge', join(results, '1.json'), join(results, '2.json'), '--no-database'], { cwd })
     expect(merged.stderr).not.toContain('merge executes')
-    expect([merged.code, merged.stdout]).toEqual([1, expect.stringMatching(/found on stream \d+ of random values/)])
+    expect([merged.code, merged.stdout]).toEqual([1, expect.stringMatching(/their stream,\s+number [1-9]/)])
   })
 })

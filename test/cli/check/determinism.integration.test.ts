@@ -54,12 +54,12 @@ test(
   LONG.testMs,
 )
 
-test('a different seed gives different runs, and the seed is always reported', async () => {
+test('a different seed gives different runs, and JSON and a verbose report name the seed', async () => {
   const args = 'check two-phase-commit/impatient-participant --runs 300 --workers 1'
   const [one, two, text] = await Promise.all([
     quickly(`${args} --json`),
     quickly(`${args} --json --seed 2`),
-    quickly(`${args} --quiet`),
+    quickly(`${args} --verbose`),
   ])
   expect([targetOf(one), targetOf(two)]).toMatchObject([{ seed: 1 }, { seed: 2 }])
   expect(targetOf(one).steps).not.toBe(targetOf(two).steps)

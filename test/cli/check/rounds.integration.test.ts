@@ -172,7 +172,7 @@ test('after Ctrl-C, the runs of every configuration count, and the violation of 
       }),
   })
   expect(stdout).toMatch(/\? large +unknown: 'bounded': interrupted, after [1-9][\d,]+ runs/)
-  expect(stdout).toMatch(/\nChecked +\d of 4 configurations[\s\S]* The check was stopped early\./)
+  expect(stdout).toMatch(/\nNot checked +The check was stopped early\./)
   expect(stdout).toContain("✗ Failed: counters (duplicating) violates 'bounded'.")
   expect(code).toBe(1)
 })
@@ -183,7 +183,7 @@ test.each(['check', 'exhaust'])('the commands that %s suggests run, and add what
     wordsOf(match[1]!),
   )
   expect(stdout).toContain('Not checked  crashes, lost messages, duplicated messages and partitions;')
-  const withFaults = await quickly([...faults!, '--runs', '100', '--states', '0', '--no-database'])
+  const withFaults = await quickly([...faults!, '--runs', '100', '--states', '0', '--no-database', '--verbose'])
   expect(withFaults.stdout.replace(/\s+/g, ' ')).toMatch(
     /at most 1 crash, .*1 lost message, 1 duplicated message.*1 partition/,
   )

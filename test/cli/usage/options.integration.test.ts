@@ -103,7 +103,7 @@ test('the help of check leads with examples and seven flags', async () => {
 
 test('help only names what few people need, which still works', async () => {
   const [main, check] = [(await quickly('--help')).stdout, (await quickly('check --help')).stdout]
-  expect(main).toMatch(/Models:\n {2}init [\s\S]*\n {2}list .*\n {2}check /)
+  expect(main).toMatch(/Models:\n {2}init [\s\S]*\n {2}list [\s\S]*\n {2}check /)
   expect(main).not.toMatch(/^ {2}(spark|worker) /m)
   expect(main).toMatch(/command-line\.md: spark, worker\.\n$/)
   expect(check).not.toMatch(/^ {2}--scheduler/m)

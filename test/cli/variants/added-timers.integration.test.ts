@@ -51,7 +51,7 @@ test('the timer that a copy adds fires under the bound of its original, and the 
     .replace("'refunded'), done(command, 'refund'))", "'refunded'), done(command, 'refund'), words.setTimer('pay'))")
   writeFileSync(file, edited)
   const search = 'exhaust orchestrated-saga.check.ts --config calm --workers 1 --no-database'
-  const { code, stdout } = await faultline(`${search} --out traces`, { cwd })
+  const { code, stdout } = await faultline(`${search} --out traces --verbose`, { cwd })
   expect(code, stdout).toBe(1)
   expect(flowed(stdout)).toContain('does not count the added timer pay')
   const [trace] = /traces\/\S+\.json/.exec(stdout)!

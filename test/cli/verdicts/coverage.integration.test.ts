@@ -18,13 +18,14 @@ const PARTLY = `\
 `
 
 test('the report states the effort and unused handlers; --verbose adds the rest, --quiet keeps the effort', async () => {
-  const [text, passing, verbose, quiet] = await Promise.all([
-    check('partly'),
-    check('partly', '--property', 'all pings are answered', '--property', 'it ends'),
+  // A report in which nothing has passed leaves the effort out.
+  const holding = ['--property', 'all pings are answered', '--property', 'it ends']
+  const [passing, verbose, quiet] = await Promise.all([
+    check('partly', ...holding),
     check('partly', '--verbose'),
-    check('partly', '--quiet'),
+    check('partly', ...holding, '--quiet'),
   ])
-  for (const { stdout } of [text, quiet]) {
+  for (const { stdout } of [passing, quiet]) {
     expect(stdout).toContain('Checked      1,200 runs (seed 1, scheduler uniform)')
     expect(stdout.replace(/\s+/g, ' ')).toContain(
       'at most 1 lost message and 1 duplicated message, and any number of timeouts ',

@@ -39,7 +39,7 @@ describe('a saved failure', () => {
     expect(savedIn(cwd)).toEqual([])
     await quickly('check model.ts --workers 1 --out traces', { cwd })
     expect([savedIn(cwd).length, readdirSync(join(cwd, 'traces')).length]).toEqual([1, 1])
-    expect((await quickly('check model.ts --workers 1', { cwd })).stdout).toContain('again, from .faultline')
+    expect((await quickly('check model.ts --workers 1', { cwd })).stdout).toMatch(/\.faultline\/\S+ still fails/)
   })
 
   test('outlives a check that cannot search for it, and goes once a whole check passes', async () => {

@@ -56,7 +56,7 @@ test('a run that stutters forever is a counterexample with an empty cycle', asyn
   const args = ['exhaust', '--model-file', model('beacon.ts'), 'beacon']
   const [json, bounded] = await Promise.all([
     quickly([...args, '--json', '--all'], { cwd }),
-    quickly([...args, '--depth', '1']),
+    quickly([...args, '--depth', '1', '--verbose']),
   ])
   expect(contract<ExhaustOutput>(json, 'exhaust').properties).toMatchObject([
     { verdict: 'valid' },

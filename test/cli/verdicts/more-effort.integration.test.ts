@@ -34,6 +34,9 @@ describe.each([
     const cwd = folder()
     await check('--quick', cwd)
     for (const flags of [...LEAST, '--runs 20000', '--thorough'])
-      expect(await check(flags, cwd), flags).toEqual({ code: 1, text: expect.stringContaining('still fails') })
+      expect(await check(`${flags} --verbose`, cwd), flags).toEqual({
+        code: 1,
+        text: expect.stringContaining('still fails'),
+      })
   })
 })

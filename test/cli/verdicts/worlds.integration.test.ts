@@ -116,17 +116,17 @@ test.each([
 
 describe('a saved failure of a world', () => {
   const saved = (cwd: string) => readdirSync(join(cwd, '.faultline')).filter((name) => name.endsWith('.json'))
-  async function checkAfter(edit: (source: string) => string) {
+  async function checkAfter(edit: (source: string) => string, flags = '') {
     const cwd = projectWith('worlds.ts')
     const command = 'check worlds.ts/bug --quick --workers 1'
     await quickly(command, { cwd })
     expect(saved(cwd)).toHaveLength(1)
     writeFileSync(join(cwd, 'worlds.ts'), edit(readFileSync(WORLDS, 'utf8')))
-    return { ...(await faultline(`${command} --seed 2`, { cwd })), left: saved(cwd) }
+    return { ...(await faultline(`${command} --seed 2 ${flags}`, { cwd })), left: saved(cwd) }
   }
 
   test('is replayed before any other work', async () => {
-    const { code, stdout, left } = await checkAfter((source) => source)
+    const { code, stdout, left } = await checkAfter((source) => source, '--verbose')
     expect({ code, left: left.length }).toEqual({ code: 1, left: 1 })
     expect(stdout).toContain(`.faultline/${left[0]}`)
     expect(oneLine(stdout)).toContain('It was found with 4 participants.')
