@@ -187,7 +187,9 @@ test.each(['check', 'exhaust'])('the commands that %s suggests run, and add what
   expect(withFaults.stdout.replace(/\s+/g, ' ')).toMatch(
     /at most 1 crash, .*1 lost message, 1 duplicated message.*1 partition/,
   )
-  expect((await quickly([...others!, '--states', '100', '--depth', '8', '--no-database'])).stdout).toMatch(/\blarger\b/)
+  expect((await quickly([...others!, '--states', '100', '--depth', '8', '--no-database', '--verbose'])).stdout).toMatch(
+    /\blarger\b/,
+  )
 })
 
 test('exhaust does not suggest a flag of check', async () => {
