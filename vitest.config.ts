@@ -4,7 +4,6 @@ import { defineConfig } from 'vitest/config'
 import { boundImports } from './test/bound-imports.js'
 import { slowestFilesReporter } from './test/slowest-files.js'
 import { isThorough } from './test/thorough.js'
-import { V8_FLAGS } from './test/v8-flags.js'
 import { GroupSequencer, groupedForks } from './test/worker-groups.js'
 
 const at = (path: string) => fileURLToPath(new URL(path, import.meta.url))
@@ -38,11 +37,9 @@ export default defineConfig({
     env: { FAULTLINE_PROGRESS_SECONDS: '0' },
     testTimeout: isThorough ? 3_600_000 : 300_000,
     hookTimeout: 300_000,
-    experimental: { fsModuleCache: true },
     // Integration tests often wait for other processes, which need cores of their own.
     maxWorkers: 3,
     // The workers fill the cores, unless a run has only a few long files, as `npm run test:release` does.
     maxConcurrency: 1,
-    execArgv: [...V8_FLAGS],
   },
 })

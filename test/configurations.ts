@@ -1,5 +1,5 @@
 /** Generates random configurations of a protocol from the declared values of its fields. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { AnyProtocol } from '../kernel/index.js'
 import { type AnyField, configWith, samplesOf } from '../kernel/vocabulary/fields.js'
 

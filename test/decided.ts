@@ -1,9 +1,9 @@
 /** Tests for suites that are small enough for exhaustive search to decide every property in every named scenario. */
 
-import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { protocolChecker } from '../explore/exhaustive/model/protocol-instance.js'
 import { isReachability } from '../kernel/base/property-kinds/index.js'
+import { drawValues } from '../kernel/draws/index.js'
 import { propertiesFor, type Suite } from '../properties/index.js'
 import { requiredOutcome } from '../properties/internal.js'
 import { expectationIn } from '../properties/kinds/suite.js'
@@ -51,7 +51,7 @@ export function describeDecided(suite: Suite, traits?: SuiteTraits): void {
       })
 
     it('so are random configurations', { tags: ['long'], timeout: RANDOM_CONFIGS_MS }, () => {
-      const drawn = fc.sample(configurations(protocol, Object.fromEntries(small)), { seed: 1, numRuns: 200 })
+      const drawn = drawValues(configurations(protocol, Object.fromEntries(small)), { seed: 1, count: 200 })
       const distinct = [...new Map(drawn.map((each) => [JSON.stringify(each), each])).values()]
       const decided = distinct.filter((config) => expectAsDeclared(suite, config, { states: RANDOM_STATES_MAX }))
       expect(decided.length).toBeGreaterThan(distinct.length / 2)

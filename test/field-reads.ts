@@ -2,9 +2,10 @@
  * Finds the state fields that properties read in a few random runs. The judge's own tracking does not serve here: it sees whole
  * nodes, and not what an observer has read on a property's behalf.
  */
-import fc from 'fast-check'
+
 import { isRecord, Record } from 'immutable'
 import { Judge, Schedules } from '../explore/index.js'
+import { drawValues } from '../kernel/draws/index.js'
 import { type AnyProtocol, type Run, System, viewOf } from '../kernel/index.js'
 import { type AnyProperty, propertiesFor, type Suite } from '../properties/index.js'
 import { IN_FLIGHT } from './contract-fields.js'
@@ -107,7 +108,7 @@ export function fieldsReadByContract(suite: Suite): Map<string, string[]> {
       const judge = new Judge(system)
       for (const [role, [state]] of Object.entries(viewOf(system, system.initial).nodes))
         if (isRecord(state)) tracker.roles.set(Object.getPrototypeOf(state), role)
-      const runs = fc.sample(new Schedules(() => system, DEPTH), { seed: 1, numRuns: RUNS })
+      const runs = drawValues(new Schedules(() => system, DEPTH), { seed: 1, count: RUNS })
       for (const property of contract) {
         const own = reads.get(property.name) ?? new Set()
         reads.set(property.name, own)

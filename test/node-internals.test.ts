@@ -23,7 +23,7 @@ test.each([
   ['_compile', Module.prototype],
 ])('without %s, loading a model file is refused by name', (name, owner) => {
   expect(() => without(owner, name, () => installRequireHooks(undefined as never))).toThrow(
-    new RegExp(`cannot load a model file on Node [\\d.]+, which lacks Module\\S*${name}: use Node 24`),
+    new RegExp(`cannot load a model file on Node [\\d.]+, which lacks Module\\S*${name}: use Node 26`),
   )
 })
 

@@ -1,5 +1,5 @@
 /** Random small protocols: tables of reactions drawn by fast-check. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Record } from 'immutable'
 import { type AnyProtocol, type OpId, vocabulary } from '../kernel/index.js'
 import { erased } from './protocols.js'

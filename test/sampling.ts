@@ -1,9 +1,9 @@
 /** Samples a suite in tests with seeded runs, and shrinks the violations that they find. */
 
-import fc from 'fast-check'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { Judge, Schedules } from '../explore/index.js'
 import { isLiveness, isReachability } from '../kernel/base/property-kinds/index.js'
+import { findDraw } from '../kernel/draws/index.js'
 import { type AnyProtocol, type Run, System } from '../kernel/index.js'
 import { type AnyProperty, expectationOf, propertiesFor, type Suite } from '../properties/index.js'
 import { shrinkRun } from '../traces/shrink/index.js'
@@ -48,9 +48,7 @@ export function sample(
     return until === undefined || !seen.found.has(until)
   }
   const arbitrary = new Schedules(() => system, DEPTH)
-  const details = fc.check(fc.property(arbitrary, checkRun), { seed, numRuns: runs, endOnFailure: true })
-  // Rethrow a model error, which is not the violation that was requested.
-  if (details.failed && (until === undefined || !seen.found.has(until))) throw details.errorInstance
+  findDraw(arbitrary, { seed, count: runs }, (run) => !checkRun(run))
   return seen
 }
 

@@ -1,5 +1,5 @@
 /** Settings for every test file. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterEach } from 'vitest'
 import { takeExplanationFailures } from './explanation-failures.js'
 

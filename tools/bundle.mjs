@@ -25,7 +25,7 @@ export async function bundleLibrary(root, outdir, entryPoints) {
     plugins: [resolveReExports, markProxies],
     format: 'esm',
     platform: 'node',
-    target: 'node20.19',
+    target: 'node26',
     logLevel: 'warning',
     // Read on demand by runner/platform/stack.ts and cli/pages/source.
     sourcemap: 'external',

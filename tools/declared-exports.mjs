@@ -48,9 +48,7 @@ function loadModule(file) {
       for (const { local, exported: alias } of specifiers)
         exported.set(alias.name, source ? importName(local.name) : () => resolveName(file, local.name))
       const node = statement.declaration ?? statement
-      for (const declarator of node.declarations ?? (node.id ? [node] : [])) {
-        const { name } = declarator.id
-        const code = (node.declarations ? 'const ' : '') + text.slice(declarator.start, declarator.end)
+      for (const { name, declarator, code } of declaredNames(node, text)) {
         // Overloads, and a type and a value of the same name, are parts of one declaration.
         const declaration = scope.get(name)?.() ?? { name, file, parts: [] }
         declaration.parts.push({ node: declarator, code, doc })
@@ -60,4 +58,20 @@ function loadModule(file) {
     }
   }
   return { scope, exported }
+}
+
+/** A destructured constant is shown as one constant for each of its names. */
+function declaredNames(node, text) {
+  const source = ({ start, end }) => text.slice(start, end)
+  if (node.declarations === undefined)
+    return node.id ? [{ name: node.id.name, declarator: node, code: source(node) }] : []
+  return node.declarations.flatMap((declarator) => {
+    const { type, name, properties, typeAnnotation } = declarator.id
+    if (type !== 'ObjectPattern') return { name, declarator, code: `const ${source(declarator)}` }
+    return properties.map(({ key, value }) => ({
+      name: value.name,
+      declarator,
+      code: `const ${value.name}: ${source(typeAnnotation.typeAnnotation)}['${key.name}']`,
+    }))
+  })
 }

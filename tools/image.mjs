@@ -44,7 +44,7 @@ export async function writeImage(root, outdir, exported, internal) {
   const narrow = properties.flatMap(({ name }) => (CATALOGUES.includes(name) ? [] : name))
   writeFileSync(join(outdir, 'properties/narrow.facade.js'), reExport('properties/index.js', narrow))
   for (const { out } of exported) writeFileSync(join(outdir, `${out}.facade.js`), facadeOf(outdir, `${out}.js`))
-  const common = { absWorkingDir: root, bundle: true, format: 'cjs', platform: 'node', target: 'node20.19' }
+  const common = { absWorkingDir: root, bundle: true, format: 'cjs', platform: 'node', target: 'node26' }
   const moduleSource = (entry) =>
     entry.out === 'properties/index' ? lazyModule(properties) : `require('./${entry.in}')`
   const table = [...exported, ...internal].map((entry) => `'${entry.out}.js': () => ${moduleSource(entry)}`)

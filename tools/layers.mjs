@@ -44,6 +44,7 @@ export const FOLDERS = {
 export const LAYERS = {
   kernel: {
     base: 'errors, JSON, the types of events, and data structures',
+    draws: "seeded values of fast-check's arbitraries, and their shrinking, without promises",
     'user-code': "what is known of the user's code: its locations, its syntax, and the call in progress",
     vocabulary: 'what handlers are written with: effects, choices, assertions and configuration fields',
     guards: 'the detection of impure handlers, and of slips in properties',
@@ -98,6 +99,7 @@ export const SUBLAYERS = {
 export const EXCEPTIONS = {
   // Only the source of a step tells a forgotten `return` from a rejection that was built in advance.
   'checkers/history/own-specification': { imports: ['kernel/base', 'kernel/user-code'] },
+  'kernel/draws': { uses: ['fast-check'] },
   'properties/claims': { uses: ['fast-check'] },
   'traces/viewer': { imports: ['kernel/base', 'checkers/history'] },
   'runner/workers': { siblings: ['platform', 'host', 'loading'] },

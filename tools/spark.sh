@@ -7,7 +7,7 @@ cd "$(dirname "$0")/.."
 
 version=4.3.0
 sha256=e8c517948eff7088a7aa07449aa8eafa4a15a8d50319de2525a6fd26622476c6
-tools=(mypy==2.5.0 ruff==0.17.8 setuptools==65.5.0 wheel==0.48.0)
+tools=(mypy==2.5.0 ruff==0.17.9 setuptools==84.2.1 wheel==0.48.0)
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/faultline/spark-$version
 pip=("$cache/venv/bin/pip" --quiet --disable-pip-version-check)
 

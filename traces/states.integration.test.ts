@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { canonicalText, type Json, System } from '../kernel/index.js'
 import { allModels } from '../test/models.js'
@@ -89,8 +89,8 @@ test('__proto__ is an ordinary field name', () => {
   expect(JSON.stringify(applied({ a: 1 }, after))).toBe('{"a":2,"__proto__":1}')
 })
 
-test('applies any change of a hand-written trace without an error', () => {
-  fc.assert(
+test('applies any change of a hand-written trace without an error', async () => {
+  await fc.assert(
     fc.property(arbitraryTrace, (trace: Trace) => {
       expect([...nodeStates(trace)]).toHaveLength(trace.steps.length + 1)
     }),

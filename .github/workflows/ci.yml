@@ -6,37 +6,42 @@ jobs:
   checks:
     # Linux only, because `.ci/run` installs servers with apt-get. The conformance data is not part of the repository,
     # so those tests are reported as not run.
-    name: Shard ${{ matrix.shard }} (Node ${{ matrix.node }})
+    name: Shard ${{ matrix.shard }}
     runs-on: ubuntu-latest
     timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
-        node: [20, 24]
         shard: [1, 2, 3, 4]
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
           cache-dependency-path: |
             package-lock.json
             site/package-lock.json
+      - uses: actions/setup-python@v6
+        with:
+          python-version: '3.15'
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
       - uses: actions/setup-go@v7
         with:
           go-version-file: examples/implementation/etcd/go.mod
           cache-dependency-path: examples/implementation/etcd/go.sum
       - run: bash .ci/run --shard ${{ matrix.shard }}/4
   platforms:
-    name: Installed package (${{ matrix.os }}, Node ${{ matrix.node }})
+    name: Installed package (${{ matrix.os }})
     runs-on: ${{ matrix.os }}
     timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
         os: [ubuntu-latest, macos-latest, windows-latest]
-        node: [20, 22, 24, 26]
     defaults:
       run:
         shell: bash
@@ -44,7 +49,7 @@ jobs:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
       - run: npm ci
       - name: Check a model and a simulation in new projects

@@ -48,7 +48,7 @@ export function findOvertakings(
   /** The rest of each batch whose operation is running. */
   const running = new Set<Sent[]>()
   const deliverUnblocked = (): void => {
-    for (let before = -1; before < delivered.size; ) {
+    for (let before = -1; before < delivered.size;) {
       before = delivered.size
       for (const rest of running)
         while (rest.length > 0 && blockerOf(rest.at(-1)!) === undefined) delivered.add(rest.pop()!)

@@ -50,7 +50,7 @@ export class StronglyConnected {
       const root = nodes === undefined ? i : nodes[i]!
       if (low[root] !== 0) continue
       path[0] = root
-      for (let depth = 1; depth > 0; ) {
+      for (let depth = 1; depth > 0;) {
         const node = path[depth - 1]!
         if (low[node] === 0) {
           count += 1

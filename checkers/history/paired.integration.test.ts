@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { EventType, HistoryEvent } from '../../kernel/base/history-event.js'
 import { type Operation, pairOperations } from './operation.js'
@@ -18,9 +18,9 @@ const event: fc.Arbitrary<HistoryEvent> = fc.record(
   { requiredKeys: ['process', 'type', 'f'] },
 )
 
-test('isPaired accepts exactly the histories that pairOperations accepts', () => {
+test('isPaired accepts exactly the histories that pairOperations accepts', async () => {
   let accepted = 0
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(event, { maxLength: 4 }), (events) => {
       const table = new EventTable()
       for (const one of events) table.add(one, 1)

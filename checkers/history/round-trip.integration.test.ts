@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { HistoryEvent, Value } from '../../kernel/base/history-event.js'
 import { tries } from '../../test/thorough.js'
@@ -62,8 +62,8 @@ describe('writing and reading a history round-trips', () => {
   test.each([
     ['jsonl', writeJsonLines],
     ['edn', writeEdn],
-  ] as const)('%s', (format, write) => {
-    fc.assert(
+  ] as const)('%s', async (format, write) => {
+    await fc.assert(
       fc.property(history, (events) => {
         const text = write(events)
         expect(readHistory(text, { format }).history).toEqual(events)

@@ -88,7 +88,7 @@ export class SequentialSearch<State> {
    * Places eager operations and pushes a frame if the configuration is new. Returns `true` if the order is complete.
    */
   private enter(): boolean {
-    for (let moved = true; moved; ) {
+    for (let moved = true; moved;) {
       moved = false
       for (let program = 0; program < this.programs.length; program += 1) {
         for (let index = this.head(program); index && this.isEager(index); index = this.head(program)) {

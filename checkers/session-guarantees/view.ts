@@ -76,7 +76,7 @@ export function ownAppends(log: SessionLog, { shown }: Versions, read: number): 
   const { kinds, units, previousOnKey } = log
   const own: number[] = []
   if (kinds[read] !== READ || log.lists[log.values[read]!]!.length === shown!.lengths[read]) return own
-  for (let before = previousOnKey[read]!; before !== NO_INDEX && units[before] === units[read]; ) {
+  for (let before = previousOnKey[read]!; before !== NO_INDEX && units[before] === units[read];) {
     if (kinds[before] === WRITE) own.push(before)
     before = previousOnKey[before]!
   }

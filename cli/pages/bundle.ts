@@ -133,7 +133,7 @@ function setUpResolution({ onResolve, onLoad, resolve: resolveImport }: PluginBu
   onResolve({ filter: /^fast-check$/ }, ({ path, importer }) =>
     isOwnCode(importer) ? { path, namespace: 'not called', sideEffects: false } : undefined,
   )
-  onLoad({ filter: /./, namespace: 'not called' }, () => ({ contents: 'export default { Arbitrary: class {} }' }))
+  onLoad({ filter: /./, namespace: 'not called' }, () => ({ contents: 'export class Arbitrary {}' }))
   onResolve({ filter: /^node:crypto$/ }, ({ importer }) =>
     isOwnCode(importer) ? { path: prebuiltPartPath('crypto.js'), sideEffects: false } : undefined,
   )

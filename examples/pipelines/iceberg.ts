@@ -21,7 +21,7 @@ type Context = RoleContext<
 
 export function worker({ call }: Context): void {
   async function run() {
-    for (let hasBegun = false; !hasBegun; ) {
+    for (let hasBegun = false; !hasBegun;) {
       const { records } = await call('kafka', 'poll', { group: 'rounds', topics: ['begin'], reset: 'earliest', max: 1 })
       hasBegun = records.length > 0
     }

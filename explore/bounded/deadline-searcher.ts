@@ -185,7 +185,7 @@ export class DeadlineSearcher {
 
   *#drawn(steps: number, name: string, draw: (random: RandomSource) => Run): Generator<Run> {
     const random = seededSource(`deadlines ${this.options.seed} ${name}`)
-    for (let taken = 0; taken < steps; ) {
+    for (let taken = 0; taken < steps;) {
       const run = draw(random)
       taken += Math.max(run.length, RUN_STEPS_MIN)
       yield run

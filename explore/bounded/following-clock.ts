@@ -36,7 +36,7 @@ export class FollowingSearch {
   /** Yields a shortest run to each state. */
   *runs(): Generator<Run> {
     const limit = Math.min(STATES_MAX, this.statesMax)
-    for (let level = [new Run(this.system)]; level.length > 0; ) {
+    for (let level = [new Run(this.system)]; level.length > 0;) {
       const next: Run[] = []
       for (const run of level)
         for (const longer of this.#extensionsOf(run)) {

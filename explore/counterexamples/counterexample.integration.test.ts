@@ -1,5 +1,5 @@
 /** End-to-end tests of finding and shrinking, on planted bugs of every protocol. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { catalogue, type PlantedBug, type Suite } from '../../properties/index.js'
 import { splitCases } from '../../test/long-cases.js'
@@ -78,7 +78,7 @@ splitCases(
 
       it('every rendering shows the same messages', () => expectSameMessages(first.trace))
 
-      it('the trace fails at its last step, replays from its file, is 1-minimal, and is no longer than the run', () => {
+      it('the trace fails at its last step, replays from its file, is 1-minimal, and is no longer than the run', async () => {
         const examine = (hit: Failure, trace: Trace) => {
           expect(trace.minimality).toBe('1-minimal')
           const isWhole = trace.workload === undefined && trace.config.instead === undefined
@@ -103,7 +103,7 @@ splitCases(
         examine(first.hit, first.trace)
         if (!isThorough) return
         expect(check(another)).toBe(true)
-        fc.assert(
+        await fc.assert(
           fc.property(fc.integer({ min: 1, max: 1000 }), (any) => void check(any)),
           { numRuns: 10 },
         )

@@ -7,7 +7,7 @@ const SECTION = { code: 10, data: 11 }
 
 function sectionIds(bytes: Uint8Array): number[] {
   const ids = []
-  for (let at = HEADER_BYTES; at < bytes.length; ) {
+  for (let at = HEADER_BYTES; at < bytes.length;) {
     ids.push(bytes[at++]!)
     let length = 0
     for (let shift = 0, byte = 128; byte >= 128; shift += 7) {

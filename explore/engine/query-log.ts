@@ -54,7 +54,7 @@ const HEADER_LENGTH = 4
 export function rewriteLog(numbers: Int32Array, rewrite: (entry: QueryEntry) => readonly QueryEntry[]): Int32Array {
   const rewritten = new Int32Vector()
   rewritten.push(numbers[0]!)
-  for (let at = 1; at < numbers.length; ) {
+  for (let at = 1; at < numbers.length;) {
     const header = { kind: numbers[at]!, a: numbers[at + 1]!, b: numbers[at + 2]! }
     const stored = numbers.subarray(at + HEADER_LENGTH, at + HEADER_LENGTH + numbers[at + 3]!)
     const addresses: number[] = []
@@ -111,7 +111,7 @@ export class QueryLog {
   repeat(numbers: Int32Array, row: () => Uint32Array, query: (kind: number, a: number, b: number) => void): void {
     const entries = numbers.subarray(1)
     for (let i = 0; i < entries.length; i++) this.#entries.push(entries[i]!)
-    for (this.#cursor = 0; this.#cursor < entries.length; ) {
+    for (this.#cursor = 0; this.#cursor < entries.length;) {
       const [kind, a, b, length] = entries.subarray(this.#cursor, this.#cursor + HEADER_LENGTH)
       if (kind === QUERY.written) throw new ModelMismatch('it produces fewer results')
       const stored = entries.subarray(this.#cursor + HEADER_LENGTH, this.#cursor + HEADER_LENGTH + length!)

@@ -12,15 +12,7 @@
  * - `undecided`: a checker or search gave up, or was not run.
  */
 export type UnknownCause =
-  | 'vacuous'
-  | 'limit'
-  | 'no-progress'
-  | 'interrupted'
-  | 'bail'
-  | 'skipped'
-  | 'unlisted'
-  | 'unproved'
-  | 'undecided'
+  'vacuous' | 'limit' | 'no-progress' | 'interrupted' | 'bail' | 'skipped' | 'unlisted' | 'unproved' | 'undecided'
 
 export interface UnknownVerdict {
   readonly verdict: 'unknown'

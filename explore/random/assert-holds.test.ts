@@ -1,10 +1,12 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Record } from 'immutable'
 import { expect, test } from 'vitest'
+import { drawValues } from '../../kernel/draws/index.js'
 import { type ViewOf, vocabulary } from '../../kernel/index.js'
 import { impatientParticipant, twoPhaseCommit } from '../../models/two-phase-commit/index.js'
 import { always, finallyHolds } from '../../properties/index.js'
 import { twoPhaseCommitSuite } from '../../properties/suites/two-phase-commit/suite.js'
+import { runDetails } from '../../test/run-details.js'
 import { schedules } from '../walks/schedules.js'
 import { assertHolds, runOf, Violation } from './assert-holds.js'
 
@@ -13,16 +15,16 @@ const agreement = properties.find(({ kind }) => kind === 'always')!
 const reach = properties.find(({ kind }) => kind === 'sometimes')!
 
 /** Returns the counterexample that fast-check finds and shrinks. */
-function found() {
-  const details = fc.check(
+async function found() {
+  const details = await runDetails(
     fc.property(schedules(impatientParticipant), (run) => assertHolds(run, agreement)),
     { seed: 1, numRuns: 2000 },
   )
   return { run: details.counterexample![0], error: details.errorInstance }
 }
 
-test('a violation is drawn with its reason, and names the step', () => {
-  const { run, error } = found()
+test('a violation is drawn with its reason, and names the step', async () => {
+  const { run, error } = await found()
   expect(error).toBeInstanceOf(Violation)
   expect((error as Violation).message).toContain(`VIOLATED: ${agreement.name}`)
   expect((error as Violation).message).toMatch(/^✗ VIOLATED: .*\n {2}\S/m)
@@ -31,14 +33,14 @@ test('a violation is drawn with its reason, and names the step', () => {
   expect((error as Violation).step).toBe(run.length)
 })
 
-test('a run that does not violate the property passes; no run can violate a sometimes', () => {
-  const { run } = found()
+test('a run that does not violate the property passes; no run can violate a sometimes', async () => {
+  const { run } = await found()
   expect(() => assertHolds(run.prefix(run.length - 1), agreement)).not.toThrow()
   expect(() => assertHolds(run, reach)).toThrow(/expected a property that a run can violate, got the sometimes '/)
 })
 
-test('a schedule replays to the same run, and its enabled events replay on another protocol', () => {
-  const { run } = found()
+test('a schedule replays to the same run, and its enabled events replay on another protocol', async () => {
+  const { run } = await found()
   const schedule = JSON.parse(JSON.stringify(run.schedule())) as ReturnType<typeof run.schedule>
   const again = runOf(impatientParticipant, schedule)
   expect(again.schedule()).toEqual(run.schedule())
@@ -46,37 +48,38 @@ test('a schedule replays to the same run, and its enabled events replay on anoth
   expect(() => assertHolds(runOf(twoPhaseCommit, schedule), agreement)).not.toThrow()
 })
 
-test('every property that is given is checked', () => {
-  const { run } = found()
+test('every property that is given is checked', async () => {
+  const { run } = await found()
   const harmless = always('nothing is wrong', () => true)
   expect(() => assertHolds(run, harmless, harmless)).not.toThrow()
   expect(() => assertHolds(run, harmless, agreement)).toThrow(Violation)
 })
 
-test('a suite in place of a property or a protocol gets a message', () => {
+test('a suite in place of a property or a protocol gets a message', async () => {
   const suite = twoPhaseCommitSuite as never
+  const { run } = await found()
   for (const wrong of [suite, properties, 'agreement', undefined])
-    expect(() => assertHolds(found().run, wrong as never)).toThrow(/^expected a property, as from/)
+    expect(() => assertHolds(run, wrong as never)).toThrow(/^expected a property, as from/)
   expect(() => schedules(suite)).toThrow(/^expected a protocol, such as/)
   expect(() => runOf(suite, [])).toThrow(/^expected a protocol, such as/)
 })
 
-test('the views of a run show a condition that fails and recovers, which its last view hides', () => {
+test('the views of a run show a condition that fails and recovers, which its last view hides', async () => {
   const runs = schedules(twoPhaseCommit, { faults: { crash: 1, restart: 1 } })
   const isUp = (view: { isUp(node: string): boolean }) => view.isUp('coordinator')
-  const { counterexample } = fc.check(
+  const { counterexample } = await runDetails(
     fc.property(runs, (run) => run.views.every(isUp)),
     { seed: 1 },
   )
   expect(counterexample![0].schedule()).toEqual([{ type: 'crash', node: 'coordinator' }])
-  const recovered = fc.sample(runs, { seed: 1, numRuns: 100 }).find((run) => isUp(run.view) && !run.views.every(isUp))!
+  const recovered = drawValues(runs, { seed: 1, count: 100 }).find((run) => isUp(run.view) && !run.views.every(isUp))!
   expect(recovered.views.map(isUp)).toEqual(recovered.states.map((_, n) => isUp(recovered.prefix(n).view)))
 })
 
 test.each([
   [true, 'passes'],
   [false, 'fails'],
-])('if a request that is retried forever is answered (%s), a finallyHolds %s', (isAnswered) => {
+])('if a request that is retried forever is answered (%s), a finallyHolds %s', async (isAnswered) => {
   const { role, next, send, setTimer, protocol } = vocabulary<{
     role: 'worker' | 'server'
     message: { type: 'ask' } | { type: 'grant' }
@@ -105,7 +108,7 @@ test.each([
   const done = finallyHolds<ViewOf<typeof asking>>('it is done', ({ nodes }) => nodes.worker[0]!.isDone)
   // Runs of two steps end before the answer can arrive, and the others at the bound.
   for (const depth of [2, 200]) {
-    const { errorInstance } = fc.check(
+    const { errorInstance } = await runDetails(
       fc.property(schedules(asking, { depth }), (run) => assertHolds(run, done)),
       { seed: 1 },
     )
@@ -114,10 +117,10 @@ test.each([
   }
 })
 
-test('a finallyHolds that an ordinary run violates is shown by a run that goes on to its end', () => {
+test('a finallyHolds that an ordinary run violates is shown by a run that goes on to its end', async () => {
   const unblocked = properties.find(({ name }) => name === 'every participant that voted yes learns the decision')!
   const runs = schedules(twoPhaseCommit, { config: 'coordinator-lost' })
-  const { counterexample } = fc.check(
+  const { counterexample } = await runDetails(
     fc.property(runs, (run) => assertHolds(run, unblocked)),
     { seed: 1 },
   )
@@ -129,8 +132,8 @@ test('a finallyHolds that an ordinary run violates is shown by a run that goes o
 test.each([
   ['coordinator-lost', true],
   ['willing', false],
-])('runs of %s that are too short to end are judged by their continuation', (config, isViolated) => {
+])('runs of %s that are too short to end are judged by their continuation', async (config, isViolated) => {
   const unblocked = properties.find(({ name }) => name === 'every participant that voted yes learns the decision')!
   const property = fc.property(schedules(twoPhaseCommit, { config, depth: 2 }), (run) => assertHolds(run, unblocked))
-  expect(fc.check(property, { seed: 1, numRuns: 500 }).failed).toBe(isViolated)
+  expect((await runDetails(property, { seed: 1, numRuns: 500 })).failed).toBe(isViolated)
 })

@@ -5,15 +5,13 @@
  * As long as some run judges the property, nothing beyond the bounds is looked at here, since the model may rely on them.
  */
 
-// Unlike the default export, a namespace lets a bundler drop what is unused.
-import * as fc from 'fast-check'
-import { getOrInsert, withDefaultSettings } from '../../kernel/base/index.js'
+import { getOrInsert } from '../../kernel/base/index.js'
+import { findDraw } from '../../kernel/draws/index.js'
 import { catchModelError, ModelError, type Run, replayEnabled, type System } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import type { Judge } from '../judging/judge.js'
 import { continueStall, isProvedStall, ProgressProbe, quiescenceGoal, type Stall } from '../liveness/progress/index.js'
 import { generatedDepthOf, Schedules } from '../walks/schedules.js'
-import { FAST_CHECK_SETTINGS } from './sample/fast-check-settings.js'
 
 export type UnreachedEnd =
   /** The continuation of the run proves a violation. */
@@ -53,10 +51,10 @@ export function unreachedEndOf(run: Run, property: AnyProperty, judge: Judge): U
 
 /** An error of the model ends the runs, and excuses nothing. It is for a generated run to report. */
 function someRun(system: System, { count, depth }: typeof LONG_RUNS, test: (run: Run) => boolean): boolean {
-  const none = fc.property(new Schedules(() => system, depth), (run) => catchModelError(() => test(run)) !== true)
-  const parameters = { seed: 1, numRuns: count, endOnFailure: true }
-  const result = catchModelError(() => withDefaultSettings(FAST_CHECK_SETTINGS, () => fc.check(none, parameters)))
-  return !(result instanceof ModelError) && result.failed
+  const runs = new Schedules(() => system, depth)
+  const passesTest = (run: Run): boolean => catchModelError(() => test(run)) === true
+  const found = catchModelError(() => findDraw(runs, { seed: 1, count }, passesTest))
+  return found !== undefined && !(found instanceof ModelError)
 }
 
 /** A probe goes much further than the continuation of a stall, but keeps no run. */

@@ -2,7 +2,7 @@
  * Scenarios as a fast-check arbitrary. A scenario is a mutation of a named configuration: drawing every field
  * independently would mostly give combinations that the protocol rejects, or in which nothing happens.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { WorkloadJson } from '../../kernel/system/index.js'
 import { propertiesFor } from '../../properties/index.js'
 import { expectationIn } from '../../properties/internal.js'
@@ -58,8 +58,8 @@ export class Scenarios extends fc.Arbitrary<DrawnScenario> {
     return false
   }
 
-  shrink(_: DrawnScenario, context: unknown): fc.Stream<fc.Value<DrawnScenario>> {
-    return new fc.Stream(this.#smaller(context as Draft)).map((draft) => this.#valueOf(draft))
+  shrink(_: DrawnScenario, context: unknown): IteratorObject<fc.Value<DrawnScenario>> {
+    return Iterator.from(this.#smaller(context as Draft)).map((draft) => this.#valueOf(draft))
   }
 
   #withFields(start: Draft, random: fc.Random): Draft {
@@ -68,7 +68,7 @@ export class Scenarios extends fc.Arbitrary<DrawnScenario> {
     const others = fields.filter((each) => !isCommon(each))
     const chosen = [
       ...draw(fc.subarray(others, { maxLength: Math.min(CHANGES_MAX, others.length) }), random),
-      ...fields.filter((each) => isCommon(each) && !each.isWorkload && random.nextBoolean()),
+      ...fields.filter((each) => isCommon(each) && !each.isWorkload && toss(random)),
     ]
     let draft = start
     for (const { name, field, samples } of chosen) {
@@ -77,7 +77,7 @@ export class Scenarios extends fc.Arbitrary<DrawnScenario> {
     }
     // Workloads come last, because the other fields decide which operations and nodes exist.
     for (const { name, samples } of fields.filter(({ isWorkload }) => isWorkload)) {
-      if (random.nextBoolean() && this.#isAccepted(draft)) continue
+      if (toss(random) && this.#isAccepted(draft)) continue
       const fitting = samples.filter((sample) => this.#isAccepted(withField(draft, name, sample)))
       if (fitting.length > 0)
         draft = withField(draft, name, draw(recombinedWorkloads(fitting as ClientLists[]), random))
@@ -106,7 +106,7 @@ export class Scenarios extends fc.Arbitrary<DrawnScenario> {
     const limits = this.#faultsOf(draft)
       .filter(() => random.nextInt(1, 3) === 1)
       .map(([name, max]) => [name, random.nextInt(0, Number.isFinite(max) ? max : BUDGET_MAX)])
-    const own = operations === undefined || random.nextBoolean() ? null : cluster.workload
+    const own = operations === undefined || toss(random) ? null : cluster.workload
     const workloads = own && (operations === 'independent' ? recombinedWorkloads([own]) : partialWorkloads(own))
     return {
       ...draft,
@@ -171,6 +171,8 @@ export class Scenarios extends fc.Arbitrary<DrawnScenario> {
 }
 
 /** Draws without fast-check's bias towards extreme values: the declared ranges are already small. */
+const toss = (random: fc.Random): boolean => random.nextInt(0, 1) === 1
+
 const draw = <T>(arbitrary: fc.Arbitrary<T>, random: fc.Random): T => arbitrary.generate(random, undefined).value
 
 const withField = (draft: Draft, name: string, value: unknown): Draft => ({

@@ -1,8 +1,8 @@
 /** Checks one generated scenario with random runs, and shrinks a failing one with fast-check. */
 
-import fc from 'fast-check'
 import { type BudgetName, prerequisitesOf } from '../../kernel/base/events/index.js'
-import { stringifyThrown, withDefaultSettings } from '../../kernel/base/index.js'
+import { stringifyThrown } from '../../kernel/base/index.js'
+import { drawValues, findDraw } from '../../kernel/draws/index.js'
 import type { DiagnosticReport } from '../../kernel/guards/index.js'
 import { ModelError } from '../../kernel/index.js'
 import { type AnyProperty, isLiveness, propertiesFor } from '../../properties/index.js'
@@ -82,7 +82,7 @@ export class ScenarioChecker {
     const { seed, index } = request
     let drawn: DrawnScenario
     try {
-      drawn = withDefaultSettings(fc, () => fc.sample(this.#scenarios, { seed, path: String(index), numRuns: 1 }))[0]!
+      drawn = drawValues(this.#scenarios, { seed, start: index, count: 1 })[0]!
     } catch (error) {
       throw new ModelError(this.space.protocol.name, `cannot generate scenario ${index}: ${messageOf(error)}`)
     }
@@ -99,18 +99,19 @@ export class ScenarioChecker {
       property === undefined || (name === property && expected === 'holds')
     const tried = new Set<string>()
     let smallest: ScenarioResult | undefined
-    const passes = (drawn: DrawnScenario): boolean => {
+    const fails = (drawn: DrawnScenario): boolean => {
       const key = JSON.stringify(drawn.scenario)
-      if (tried.has(key) || tried.size >= CANDIDATES_MAX || shouldStop()) return true
+      if (tried.has(key) || tried.size >= CANDIDATES_MAX || shouldStop()) return false
       tried.add(key)
       const result = this.#sample(drawn, longer, SHRINK_BATCH_RUNS, isWanted)
-      const fails = property === undefined ? result.error !== undefined : result.verdicts.some(isUnexpected)
-      if (fails) smallest = result
-      return !fails
+      const isFailure = property === undefined ? result.error !== undefined : result.verdicts.some(isUnexpected)
+      if (isFailure) smallest = result
+      return isFailure
     }
-    const options = { seed: request.seed, path: String(request.index), numRuns: 1 }
-    const { numShrinks } = withDefaultSettings(fc, () => fc.check(fc.property(this.#scenarios, passes), options))
-    return smallest && { result: smallest, shrinks: numShrinks }
+    const shrunk = findDraw(this.#scenarios, { seed: request.seed, start: request.index, count: 1 }, fails)?.shrink(
+      fails,
+    )
+    return shrunk && { result: smallest!, shrinks: shrunk.shrinks }
   }
 
   #sample(

@@ -26,9 +26,9 @@ describe('a long workload', () => {
   const draw = (own: unknown[][], seed: number) =>
     drawWorkload(own, own, clusterOf(5), { length: 20, hasMoreKeys: false }, random(seed))
 
-  test('has the length that was asked for, distinct values, and each client at one node', () => {
+  test('has the length that was asked for, distinct values, and each client at one node', async () => {
     const own = [[{ f: 'write', value: 1, at: 'server1' }], [{ f: 'add', value: 'milk', at: 'server2' }]]
-    fc.assert(
+    await fc.assert(
       fc.property(fc.nat(), (seed) => {
         const lists = draw(own, seed) as { value: unknown; at: string }[][]
         expect(new Set(lists.flat().map(({ value }) => value)).size).toBe(20)

@@ -61,7 +61,7 @@ export function shrinkWorld(start: Config, failure: WorldFailure, context: Shrin
   let world = start
   shrinker.tryWithinHorizon()
   // After a success, the candidates before it are left for the next pass, because most of them would fail again.
-  for (let position = 0, hasShrunk = false; !shrinker.isSpent; ) {
+  for (let position = 0, hasShrunk = false; !shrinker.isSpent;) {
     const candidates = context.smallerThan(world)
     const next = candidates.findIndex((each, i) => i >= position && shrinker.accepts(context.abbreviate(each)))
     if (next >= 0) [world, position, hasShrunk] = [candidates[next]!, next, true]

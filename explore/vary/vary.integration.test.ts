@@ -1,7 +1,8 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { always, suite as suiteOf, type ViewOf, vocabulary } from 'faultline'
 import { Set as ImmutableSet } from 'immutable'
 import { describe, expect, test } from 'vitest'
+import { drawValues } from '../../kernel/draws/index.js'
 import type { Suite } from '../../properties/kinds/suite-types.js'
 import * as models from '../../test/cli/models/dedup.js'
 import { hasFailed, ScenarioChecker, type ScenarioPins, ScenarioSpace, summariseScenarios } from './index.js'
@@ -156,7 +157,7 @@ test('recombined workloads write each value once, and move operations between no
     ],
     [{ f: 'read', at: 'b' }],
   ]
-  const workloads = fc.sample(recombinedWorkloads([sample]), { seed: 1, numRuns: 200 }) as (typeof sample)[]
+  const workloads = drawValues(recombinedWorkloads([sample]), { seed: 1, count: 200 }) as (typeof sample)[]
   for (const workload of workloads) {
     const values = workload.flat().flatMap((operation) => ('value' in operation ? [operation.value] : []))
     expect(new Set(values).size).toBe(values.length)

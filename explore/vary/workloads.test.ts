@@ -1,5 +1,5 @@
-import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { drawValues } from '../../kernel/draws/index.js'
 import { type ClientLists, recombinedWorkloads } from './workloads.js'
 
 const write = (value: number) => ({ f: 'write', key: 'x', value })
@@ -7,7 +7,7 @@ const add = (value: number) => ({ f: 'add', value })
 
 /** The most operations of one kind that have the same value, in any of some generated workloads. */
 function mostRepeats(samples: readonly ClientLists[], f: string): number {
-  const counts = fc.sample(recombinedWorkloads(samples), { seed: 1, numRuns: 100 }).flatMap((lists) => {
+  const counts = drawValues(recombinedWorkloads(samples), { seed: 1, count: 100 }).flatMap((lists) => {
     const values = (lists.flat() as ReturnType<typeof add>[]).flatMap((each) => (each.f === f ? each.value : []))
     return values.map((value) => values.filter((other) => other === value).length)
   })

@@ -3,14 +3,13 @@
  * the world are judged, so no expectation has to be compared with a base.
  */
 import * as fc from 'fast-check'
-import { withDefaultSettings } from '../../kernel/base/index.js'
+import { drawValues } from '../../kernel/draws/index.js'
 import { type AnyProtocol, catchModelError, ModelError } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { isLimitedToHorizon } from '../../properties/internal.js'
 import type { Trace } from '../../traces/index.js'
 import { reproduceRun } from '../following/reproduce.js'
 import { storedRunOfTrace } from '../following/stored-run.js'
-import { FAST_CHECK_SETTINGS } from '../random/sample/fast-check-settings.js'
 import { isBacklogRun } from '../walks/schedulers/index.js'
 import { type DesignConstants, designConstantsOf } from './design-constants.js'
 import { failureIn, type ShrunkWorld, shrinkWorld, type WorldFailure } from './shrink-world.js'
@@ -73,8 +72,8 @@ class Worlds extends fc.Arbitrary<Config> {
     return true
   }
 
-  shrink(config: Config): fc.Stream<fc.Value<Config>> {
-    return new fc.Stream(smallerWorlds(this.space, config)).map((smaller) => new fc.Value(smaller, undefined))
+  shrink(config: Config): IteratorObject<fc.Value<Config>> {
+    return Iterator.from(smallerWorlds(this.space, config)).map((smaller) => new fc.Value(smaller, undefined))
   }
 }
 
@@ -155,10 +154,7 @@ export class WorldChecker {
   }
 
   #generate({ seed, index }: WorldRequest): Config {
-    const parameters = { seed, path: String(index), numRuns: 1, unbiased: true }
-    return withDefaultSettings(FAST_CHECK_SETTINGS, () =>
-      fc.sample(new Worlds(this.space, this.constants, index), parameters),
-    )[0]!
+    return drawValues(new Worlds(this.space, this.constants, index), { seed, start: index, count: 1 })[0]!
   }
 
   #promisesIn(config: string | object): AnyProperty[] {

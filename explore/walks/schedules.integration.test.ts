@@ -1,11 +1,13 @@
 /** Tests the Arbitrary through fast-check: generation, shrinking, printing, and replay by seed and path. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { drawValues } from '../../kernel/draws/index.js'
 import { type AnyProtocol, ModelError, describe as named, type Run, replayExactly, System } from '../../kernel/index.js'
 import { shortestTo } from '../../test/breadth-first.js'
 import { allModels } from '../../test/models.js'
 import { failing, planted } from '../../test/planted.js'
 import { counters, pingPong, ToyState, toy, toyWords } from '../../test/protocols.js'
+import { runDetails } from '../../test/run-details.js'
 import { randomRun, randomSource } from '../../test/runs.js'
 import { isThorough, tries } from '../../test/thorough.js'
 import { schedulers } from './schedulers/index.js'
@@ -22,8 +24,8 @@ const bug = planted[name]!
 const holds = (run: Run): boolean => failing(bug, run.system).failsAt(run) === undefined
 const numRuns = 2000
 
-test('fast-check finds a planted bug, and shrinks it to a few steps', () => {
-  const details = fc.check(fc.property(schedules(bug.protocol), holds), { seed: 1, numRuns })
+test('fast-check finds a planted bug, and shrinks it to a few steps', async () => {
+  const details = await runDetails(fc.property(schedules(bug.protocol), holds), { seed: 1, numRuns })
   expect(details.failed).toBe(true)
   const [run] = details.counterexample!
   const { isFailure } = failing(bug, run.system)
@@ -32,29 +34,29 @@ test('fast-check finds a planted bug, and shrinks it to a few steps', () => {
   expect(details.numShrinks).toBeGreaterThan(0)
 })
 
-test('a failure replays by its seed and path, in the same arbitrary and in a new one', () => {
+test('a failure replays by its seed and path, in the same arbitrary and in a new one', async () => {
   const arbitrary = schedules(bug.protocol)
-  const first = fc.check(fc.property(arbitrary, holds), { seed: 7, numRuns })
+  const first = await runDetails(fc.property(arbitrary, holds), { seed: 7, numRuns })
   const { seed, counterexamplePath: path } = first
   for (const other of [arbitrary, schedules(bug.protocol)]) {
-    const again = fc.check(fc.property(other, holds), { seed, path: path!, endOnFailure: true, numRuns })
+    const again = await runDetails(fc.property(other, holds), { seed, path: path!, endOnFailure: true, numRuns })
     expect(again.failed).toBe(true)
     expect(again.counterexample![0].schedule()).toEqual(first.counterexample![0].schedule())
   }
 })
 
-test('the same seed finds the same counterexample with cold and warm caches', () => {
+test('the same seed finds the same counterexample with cold and warm caches', async () => {
   const system = new System(bug.protocol)
   for (let seed = 0; seed < 50; seed++) randomRun(system, seed)
-  const found = (arbitrary: fc.Arbitrary<Run>) =>
-    fc.check(fc.property(arbitrary, holds), { seed: 3, numRuns }).counterexample![0].schedule()
-  expect(found(new Schedules(() => system, 200))).toEqual(found(schedules(bug.protocol)))
+  const found = async (arbitrary: fc.Arbitrary<Run>) =>
+    (await runDetails(fc.property(arbitrary, holds), { seed: 3, numRuns })).counterexample![0].schedule()
+  expect(await found(new Schedules(() => system, 200))).toEqual(await found(schedules(bug.protocol)))
 })
 
-test('the report shows one event per line, and the seed and path', () => {
+test('the report shows one event per line, and the seed and path', async () => {
   const run = () => fc.assert(fc.property(schedules(bug.protocol), holds), { seed: 1, numRuns })
-  expect(run).toThrow(/\{ seed: 1, path: "[\d:]+"/)
-  expect(run).toThrow(
+  await expect(run).rejects.toThrow(/\{ seed: 1, path: "[\d:]+"/)
+  await expect(run).rejects.toThrow(
     /Counterexample: \[two-phase-commit\/impatient-participant, \d+ steps:\n {2}1\. \{"type":"invoke"/,
   )
   try {
@@ -64,14 +66,14 @@ test('the report shows one event per line, and the seed and path', () => {
   }
 })
 
-test.each(protocols)('%s: generated and shrunk runs replay exactly', (_, protocol) => {
+test.each(protocols)('%s: generated and shrunk runs replay exactly', async (_, protocol) => {
   const arbitrary = schedules(protocol, { depth: 40 })
   const canReplay = (run: Run) =>
     expect(replayExactly(run.system, run.schedule())).toMatchObject({
       stuckAt: undefined,
       run: { states: run.states },
     })
-  fc.assert(
+  await fc.assert(
     fc.property(arbitrary, fc.nat(), (run, pick) => {
       canReplay(run)
       expect(run.length).toBeLessThanOrEqual(40)
@@ -91,7 +93,7 @@ test('a run ends at the depth limit, or when no step is enabled', () => {
     timeout: { tick: (state) => toyWords.next(state, toyWords.setTimer('tick')) },
   })
   for (const depth of [0, 1, 17])
-    for (const [run] of fc.sample(fc.tuple(schedules(endless, { depth })), { seed: 1, numRuns: 5 }))
+    for (const [run] of drawValues(fc.tuple(schedules(endless, { depth })), { seed: 1, count: 5 }))
       expect(run.length).toBe(depth)
   const system = new System(pingPong(3))
   for (let seed = 0; seed < 10; seed++) expect(walk(system, randomSource(seed), 100).length).toBe(6)
@@ -124,7 +126,7 @@ test('only some runs have faults, and every kind with a budget occurs', () => {
   const protocol = counters({ loss: 3, duplication: 3, crash: 3, restart: 3, partition: 2 })
   const kinds = new Set<string>()
   let [withFaults, withoutFaults] = [0, 0]
-  for (const run of fc.sample(schedules(protocol), { seed: 4, numRuns: 200 })) {
+  for (const run of drawValues(schedules(protocol), { seed: 4, count: 200 })) {
     const faults = run.schedule().filter(({ type }) => !['deliver', 'timeout', 'invoke'].includes(type))
     faults.length > 0 ? withFaults++ : withoutFaults++
     for (const { type } of faults) kinds.add(type)
@@ -133,10 +135,10 @@ test('only some runs have faults, and every kind with a budget occurs', () => {
   expect(Math.min(withFaults, withoutFaults)).toBeGreaterThan(30)
 })
 
-test('a broken model makes fast-check throw the ModelError, with its schedule', () => {
+test('a broken model makes fast-check throw the ModelError, with its schedule', async () => {
   const wrong = toy({ init: () => toyWords.next(ToyState(), toyWords.send('node', { type: 'ping', n: 1 })) })
   try {
-    fc.assert(fc.property(schedules(wrong), () => true))
+    await fc.assert(fc.property(schedules(wrong), () => true))
     expect.unreachable()
   } catch (error) {
     expect(error).toBeInstanceOf(ModelError)

@@ -1,13 +1,13 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { withCitations } from './citations.js'
 
 const format = ({ step }: { step: number }) => `@${step}`
 
-test('recovers exactly the citations, whatever the text around them', () => {
+test('recovers exactly the citations, whatever the text around them', async () => {
   const text = fc.string({ unit: fc.constantFrom('@', '1', '2', ' ', 'a', '\ue000', '\ue001', '🐙'), minLength: 1 })
   const citation = fc.integer({ min: 1, max: 12 }).map((step) => ({ step }))
-  fc.assert(
+  await fc.assert(
     fc.property(text, fc.array(fc.tuple(citation, text)), (first, rest) => {
       const parts = [first, ...rest.flat()]
       const found = withCitations(format, (cite) => [

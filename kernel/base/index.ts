@@ -1,7 +1,6 @@
 /** Values, errors and names that checkers share with the kernel. */
 export { checkOptionNames, describeArgument, knownName, normalizeName, type OptionShape } from './arguments.js'
 export { type CitingText, withCitations } from './citations.js'
-export { withDefaultSettings } from './default-settings.js'
 export { errorsFieldOf } from './error-budget.js'
 export { LimitExceeded, stringifyThrown } from './errors.js'
 export { explainOrElse, explanationFailure } from './explanation-failure.js'

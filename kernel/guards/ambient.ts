@@ -8,6 +8,8 @@ const CLOCK = 'model time with a timer, context.now or a variable'
 const TIMER = 'use setTimer or a message'
 const EXTERNAL = 'read it outside the model and pass it in the configuration'
 
+const TEMPORAL_CLOCKS = ['instant', 'plainDateISO', 'plainDateTimeISO', 'plainTimeISO', 'zonedDateTimeISO']
+
 function refuseAmbient(name: string, advice: string, hook: Callee): void {
   inspectUnguarded((scope) => {
     const holder = captureStack(hook)
@@ -41,6 +43,7 @@ export function hookAmbientInputs(): void {
   const host = globalThis.process as typeof process | undefined
   hookFunctions(Math, 'Math.', ['random'], RANDOM)
   hookFunctions(Date, 'Date.', ['now'], CLOCK)
+  hookFunctions((globalThis as { Temporal?: { Now: object } }).Temporal?.Now, 'Temporal.Now.', TEMPORAL_CLOCKS, CLOCK)
   hookFunctions(globalThis.performance, 'performance.', ['now'], CLOCK)
   hookFunctions(host?.hrtime, 'process.hrtime.', ['bigint'], CLOCK)
   hookFunctions(host, 'process.', ['hrtime', 'uptime'], CLOCK)

@@ -35,11 +35,7 @@ export interface EachSubset<K, T> {
 }
 
 export type Domain =
-  | OneOf<unknown>
-  | SubsetOf<unknown>
-  | AnyValue<unknown>
-  | Each<unknown, unknown>
-  | EachSubset<unknown, unknown>
+  OneOf<unknown> | SubsetOf<unknown> | AnyValue<unknown> | Each<unknown, unknown> | EachSubset<unknown, unknown>
 export type Variables = Readonly<Record<string, Domain>>
 
 /** `x ∈ {a, b, …}` */

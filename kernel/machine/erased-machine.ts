@@ -15,8 +15,7 @@ export interface ErasedMachine {
 
 export type ErasedStep = (state: never) => unknown
 export type ErasedAction =
-  | ErasedStep
-  | { readonly values: readonly unknown[]; readonly body: (value: never) => ErasedAction }
+  ErasedStep | { readonly values: readonly unknown[]; readonly body: (value: never) => ErasedAction }
 
 /** Relates the variables and actions of one configuration to the processes that they were generated from. */
 export interface ProcessTranslation {

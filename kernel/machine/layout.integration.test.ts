@@ -1,5 +1,5 @@
 /** The packing of variables, the memoisation of reads, and the labels of steps. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { machineLayoutOf } from './fields.js'
 import { anyValue, each, MachineSystem, oneOf, range, subsetOf, variables } from './index.js'
@@ -15,7 +15,7 @@ const domains = fc.oneof(
   fc.constant(anyValue<number>()),
 )
 
-test('no two fields share a bit, and narrow ones stay within 16', () => {
+test('no two fields share a bit, and narrow ones stay within 16', async () => {
   const isPacked = (all: readonly ReturnType<typeof oneOf>[]) => {
     const { variables: placed, length } = machineLayoutOf(
       'packed',
@@ -30,9 +30,12 @@ test('no two fields share a bit, and narrow ones stay within 16', () => {
       used[word] = used[word]! | bits
     }
   }
-  fc.assert(fc.property(fc.array(domains as fc.Arbitrary<ReturnType<typeof oneOf>>, { maxLength: 12 }), isPacked), {
-    seed: 4,
-  })
+  await fc.assert(
+    fc.property(fc.array(domains as fc.Arbitrary<ReturnType<typeof oneOf>>, { maxLength: 12 }), isPacked),
+    {
+      seed: 4,
+    },
+  )
 })
 
 test('two-phase commit with 8 resource managers fits three words', () => {

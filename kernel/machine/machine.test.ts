@@ -1,6 +1,6 @@
 /** The semantics of plain machines, compared with a naive interpreter, and their validation. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { List } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import { canonicalText } from '../base/json.js'
@@ -97,7 +97,7 @@ const textOf = (state: Plain) =>
     s: { $set: ELEMENTS.filter((_, i) => state[`s.${i}`]) },
   })
 
-test('a machine has the successors of a naive interpreter, in order and in every state', () => {
+test('a machine has the successors of a naive interpreter, in order and in every state', async () => {
   const agree = (all: readonly Rule[], width: number) => {
     const system = new MachineSystem(randomMachine(all, width))
     const vectors = new Map<string, number[]>()
@@ -130,13 +130,13 @@ test('a machine has the successors of a naive interpreter, in order and in every
         }
     }
   }
-  fc.assert(fc.property(fc.array(rules, { maxLength: 6 }), fc.constantFrom(...WIDTHS), agree), {
+  await fc.assert(fc.property(fc.array(rules, { maxLength: 6 }), fc.constantFrom(...WIDTHS), agree), {
     numRuns: 150,
     seed: 3,
   })
 })
 
-test('a run is offered the actions that change the state, longest waiting first, and a memoised view follows the state', () => {
+test('a run is offered the actions that change the state, longest waiting first, and a memoised view follows the state', async () => {
   const agree = (all: readonly Rule[], width: number, picks: readonly number[]) => {
     const machine = randomMachine(all, width)
     const system = new System(protocolOf(machine))
@@ -174,7 +174,7 @@ test('a run is offered the actions that change the state, longest waiting first,
   }
   const picks = fc.array(fc.nat(), { minLength: 20, maxLength: 40 })
   const twice = fc.array(rules, { maxLength: 40, size: 'max' }).map((all) => [...all, ...all.slice(0, 1)])
-  fc.assert(fc.property(twice, fc.constantFrom(...WIDTHS), picks, agree), { numRuns: 60, seed: 4 })
+  await fc.assert(fc.property(twice, fc.constantFrom(...WIDTHS), picks, agree), { numRuns: 60, seed: 4 })
 })
 
 describe('actions', () => {

@@ -1,7 +1,7 @@
 /** Reads and updates of sets and functions, compared with an interpreter over plain arrays. */
 
 import { isDeepStrictEqual } from 'node:util'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Map as ImmutableMap, Set as ImmutableSet, List, OrderedSet, Record } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import { errorOf } from '../../test/bad-models.js'
@@ -87,7 +87,7 @@ function referenceSuccessor(program: readonly Instruction[], state: { readonly [
   return { s: setJson(s), t: setJson(t), f: fJson, g: gJson, h: mapJson((key) => setJson(h.get(key))) }
 }
 
-test('chains of updates and reads give the successors of plain arrays, in every state', () => {
+test('chains of updates and reads give the successors of plain arrays, in every state', async () => {
   const agree = (program: readonly Instruction[]): void => {
     const system = new MachineSystem(
       variables(domains).machine({
@@ -113,7 +113,7 @@ test('chains of updates and reads give the successors of plain arrays, in every 
     }
   }
   const instruction = fc.tuple(fc.constantFrom(...OPERATIONS), fc.nat(2), fc.nat(3), fc.nat(3))
-  fc.assert(fc.property(fc.array(instruction, { minLength: 4, maxLength: 14, size: 'max' }), agree), {
+  await fc.assert(fc.property(fc.array(instruction, { minLength: 4, maxLength: 14, size: 'max' }), agree), {
     numRuns: 20,
     seed: 5,
     // Setting a key twice from the same earlier value discards the first update.

@@ -1,5 +1,5 @@
 /** Views, and the memoisation of functions of views. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { allModels } from '../../test/models.js'
 import { counters, erased, ToyState, toy, toyWords } from '../../test/protocols.js'
@@ -46,7 +46,7 @@ const protocols: [string, AnyProtocol][] = [
   ['counters', counters({ loss: 1, crash: 1, restart: 1 }, { giveUp: 1 })],
 ]
 
-test.each(protocols)('%s: a memoised result equals a fresh one', (_, protocol) => {
+test.each(protocols)('%s: a memoised result equals a fresh one', async (_, protocol) => {
   const system = new System(protocol)
   const memos = Object.values(readers).map((read) => new Memoised(system, read))
   let queries = 0
@@ -57,13 +57,13 @@ test.each(protocols)('%s: a memoised result equals a fresh one', (_, protocol) =
         expect(memo.of(state)).toEqual(memo.compute(viewOf(system, state)))
       }
   }
-  fc.assert(fc.property(fc.nat(), answersAgree), { numRuns: tries(2, 20), seed: 3 })
+  await fc.assert(fc.property(fc.nat(), answersAgree), { numRuns: tries(2, 20), seed: 3 })
   // The cache must have hits.
   expect(memos.reduce((sum, { calls }) => sum + calls, 0)).toBeLessThan(queries * 0.9)
   expect(memos[memos.length - 1]!.calls).toBe(1)
 })
 
-test.each(protocols)('%s: firstIndex finds the first state with a wanted result', (_, protocol) => {
+test.each(protocols)('%s: firstIndex finds the first state with a wanted result', async (_, protocol) => {
   const system = new System(protocol)
   const memos = Object.values(readers).map((read) => new Memoised(system, read))
   let later = 0
@@ -78,7 +78,7 @@ test.each(protocols)('%s: firstIndex finds the first state with a wanted result'
       expect(memo.firstIndex(run, () => false)).toBe(-1)
     }
   }
-  fc.assert(fc.property(fc.nat(), agree), { numRuns: tries(5, 20), seed: 4 })
+  await fc.assert(fc.property(fc.nat(), agree), { numRuns: tries(5, 20), seed: 4 })
   expect(later).toBeGreaterThan(10)
 })
 

@@ -1,12 +1,12 @@
 /** A faulty handler is reported immediately, with its place, the expected and actual result, and the schedule. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Record } from 'immutable'
 import { expect, test } from 'vitest'
 import { schedules } from '../../explore/walks/schedules.js'
 import { errorOf, go, tick, whenItTicks, wrong } from '../../test/bad-models.js'
 import { erased, ToyState, toy, toyWords } from '../../test/protocols.js'
 import { randomRun, Steered } from '../../test/runs.js'
-import { type AnyProtocol, replayEnabled, replayExactly, System } from '../index.js'
+import { type AnyProtocol, ModelError, replayEnabled, replayExactly, System } from '../index.js'
 
 const { next, send, setTimer, complete, choose } = toyWords
 
@@ -27,7 +27,7 @@ test.each<[string, (protocol: AnyProtocol) => unknown]>([
   ['an exact replay', (protocol) => replayExactly(new System(protocol), [tick, go])],
   ['a lenient replay', (protocol) => replayEnabled(new System(protocol), [{ type: 'heal' }, tick, go])],
   ['fast-check', (protocol) => fc.assert(fc.property(schedules(protocol), () => true))],
-])('a handler that throws is an error with its cause and its schedule, in %s', (_, act) => {
+])('a handler that throws is an error with its cause and its schedule, in %s', async (_, act) => {
   const protocol = toy(
     {
       init: () => next(ToyState(), setTimer('tick')),
@@ -42,9 +42,11 @@ test.each<[string, (protocol: AnyProtocol) => unknown]>([
     { workload: [[{ f: 'go' }, { f: 'go' }]], bounds: { giveUp: 5 } },
   )
   // The error needs the timer to fire before an invocation, so try several runs.
-  const error = errorOf(() => {
-    for (let i = 0; i < 50; i++) act(erased(protocol))
-  })
+  const tryRuns = async () => {
+    for (let i = 0; i < 50; i++) await act(erased(protocol))
+  }
+  const error = await tryRuns().catch((thrown) => thrown)
+  expect(error).toBeInstanceOf(ModelError)
   expect(error.message).toMatch(
     /^toy: node.invoke.go: the handler threw: out of paper \(.*bad-handlers.integration.test.ts:\d+\)$/,
   )

@@ -1,6 +1,6 @@
 /** The normal form of histories, in which equivalent histories share an id. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { precedence, written } from '../../test/reference-state.js'
 import type { HistoryEvent } from '../base/history-event.js'
@@ -68,9 +68,9 @@ const shuffled = (given: readonly HistoryEvent[], swaps: readonly number[]): His
   return events
 }
 
-test('two histories have one id exactly when they have the same operations and the same precedence among them', () => {
+test('two histories have one id exactly when they have the same operations and the same precedence among them', async () => {
   let [same, different] = [0, 0]
-  fc.assert(
+  await fc.assert(
     fc.property(histories, fc.array(fc.nat(100), { maxLength: 6 }), (left, swaps) => {
       const interned = new Histories()
       const right = shuffled(left, swaps)
@@ -83,8 +83,8 @@ test('two histories have one id exactly when they have the same operations and t
   expect(Math.min(same, different)).toBeGreaterThan(100)
 })
 
-test('the normal form is an equivalent history that keeps the order of each process', () => {
-  fc.assert(
+test('the normal form is an equivalent history that keeps the order of each process', async () => {
+  await fc.assert(
     fc.property(histories, (given) => {
       const interned = new Histories()
       const normal = interned.eventsOf(idOf(interned, given))

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { sortInFlight } from './in-flight.js'
 
@@ -7,9 +7,9 @@ const words = (maxLength: number) => fc.array(fc.nat(40), { maxLength, size: 'ma
 test.each([
   ['value', undefined],
   ['rank', (envelope: number) => envelope % 5],
-])('sorting by %s agrees with a stable sort, and changes only the network', (_, rank) => {
+])('sorting by %s agrees with a stable sort, and changes only the network', async (_, rank) => {
   const keyOf = rank ?? ((envelope: number) => envelope)
-  fc.assert(
+  await fc.assert(
     fc.property(words(3), words(80), words(3), (before, network, after) => {
       const vector = Int32Array.from([...before, ...network, ...after])
       sortInFlight(vector, before.length, before.length + network.length, rank)

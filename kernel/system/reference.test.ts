@@ -1,6 +1,6 @@
 /** Compares the kernel with its reference implementation: the same states, each with the same successors. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { twoPhaseCommit } from '../../models/two-phase-commit/index.js'
 import { breadthFirst, decoded, sorted, successorsOf } from '../../test/breadth-first.js'
@@ -104,16 +104,16 @@ test.each<[string, AnyProtocol, Options]>([
   expect(isComplete).toBe(options.distinctMax === undefined)
 })
 
-test('agrees with the reference on random protocols', () => {
-  fc.assert(
+test('agrees with the reference on random protocols', async () => {
+  await fc.assert(
     fc.property(randomProtocols, (protocol) => void compare(protocol, { distinctMax: 150 })),
     { numRuns: tries(15, 100), seed: 1 },
   )
 })
 
-test('agrees with the reference on lost disks', () => {
+test('agrees with the reference on lost disks', async () => {
   const faults = { crash: 1, restart: 1, wipe: 1 }
-  fc.assert(
+  await fc.assert(
     fc.property(randomProtocols, (protocol) => void compare(protocol, { faults, distinctMax: 150 })),
     { numRuns: tries(10, 60), seed: 2 },
   )

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { is, List, Map, Record, Set } from 'immutable'
 import { expect, test } from 'vitest'
 import { canonicalText, toJson } from '../base/json.js'
@@ -41,8 +41,8 @@ const references: fc.Arbitrary<readonly [unknown, unknown]> = fc.letrec<{ value:
   },
 ).value
 
-test('normalisation changes only the iteration order, and makes it the same for equal values', () => {
-  fc.assert(
+test('normalisation changes only the iteration order, and makes it the same for equal values', async () => {
+  await fc.assert(
     fc.property(references, ([left, right]) => {
       expect(is(left, right)).toBe(true)
       expect(is(normaliseValue(left), left)).toBe(true)
@@ -53,8 +53,8 @@ test('normalisation changes only the iteration order, and makes it the same for 
   )
 })
 
-test('equal values have equal JSON text, and different values different text', () => {
-  fc.assert(
+test('equal values have equal JSON text, and different values different text', async () => {
+  await fc.assert(
     fc.property(references, references, ([left, right], [other]) => {
       const text = (value: unknown) => canonicalText(toJson(value))
       expect(text(left)).toBe(text(right))
@@ -73,7 +73,7 @@ test('plain objects list their fields by name, the type first', () => {
   expect(JSON.stringify(normaliseValue({ list: [{ b: 1, a: 2 }] }))).toBe('{"list":[{"a":2,"b":1}]}')
 })
 
-test('a large collection gets the order that filling it by content gives, even if hashes collide', () => {
+test('a large collection gets the order that filling it by content gives, even if hashes collide', async () => {
   // The first four strings have one hash.
   const keys = ['AaAa', 'AaBB', 'BBAa', 'BBBB', ...'abcdefghijklmnopqrstuvwxyz']
   const property = fc.property(fc.shuffledSubarray(keys), fc.subarray(keys, { maxLength: 6 }), (added, removed) => {
@@ -81,7 +81,7 @@ test('a large collection gets the order that filling it by content gives, even i
     expect([...normaliseValue(Set(added).subtract(removed))]).toEqual(expected)
     expect([...normaliseValue(Map(added.map((key) => [key, 0])).deleteAll(removed)).keys()]).toEqual(expected)
   })
-  fc.assert(property, { seed: 1, numRuns: 60 })
+  await fc.assert(property, { seed: 1, numRuns: 60 })
 })
 
 test('a large collection is not copied, unless one of its parts is', () => {

@@ -1,5 +1,5 @@
 /** The observers' marks and the data types' own functions are written separately, and must agree. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { is, Record } from 'immutable'
 import { expect, test } from 'vitest'
 import { type StateBasedName, stateBased, type Update } from './index.js'
@@ -9,7 +9,7 @@ import { wideWorkloads } from './workloads.js'
 
 const replicas = ['replica1', 'replica2', 'replica3']
 
-test.each(Object.keys(stateBased) as StateBasedName[])('%s: marks are deltas, ordered as by merge', (name) => {
+test.each(Object.keys(stateBased) as StateBasedName[])('%s: marks are deltas, ordered as by merge', async (name) => {
   const [type, { markOf, isWithin }] = [stateBased[name], marks[name]]
   const updates = wideWorkloads[name].flat().filter(({ f }) => f !== 'read') as Update[]
   const steps = fc.array(fc.tuple(fc.nat(2), fc.nat(2)), { minLength: updates.length, maxLength: updates.length })
@@ -26,7 +26,7 @@ test.each(Object.keys(stateBased) as StateBasedName[])('%s: marks are deltas, or
     }
     for (const a of seen) for (const b of states) expect(isWithin(a, b)).toBe(isIncluded(type, a, b))
   }
-  fc.assert(fc.property(steps, agree), { seed: 1, numRuns: 40 })
+  await fc.assert(fc.property(steps, agree), { seed: 1, numRuns: 40 })
 })
 
 test.each(Object.keys(stateBased) as StateBasedName[])(

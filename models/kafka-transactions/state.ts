@@ -4,10 +4,7 @@ import { type Context as ContextOf, type NodeId, type Received as ReceivedOf, vo
 import type { Config, Outcome } from './configs.js'
 
 export type Refusal =
-  | 'PRODUCER_FENCED'
-  | 'INVALID_PRODUCER_EPOCH'
-  | 'INVALID_TXN_STATE'
-  | 'OUT_OF_ORDER_SEQUENCE_NUMBER'
+  'PRODUCER_FENCED' | 'INVALID_PRODUCER_EPOCH' | 'INVALID_TXN_STATE' | 'OUT_OF_ORDER_SEQUENCE_NUMBER'
 
 /** `id` is the correlation id, by which a sender matches responses. No receiver orders requests by it. */
 export type Message =

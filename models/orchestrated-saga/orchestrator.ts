@@ -16,13 +16,7 @@ const { role, next, send, setTimer, complete } = words
 
 /** `abort` starts compensation, and `end saga` marks completion. */
 export type LogEntry =
-  | 'begin saga'
-  | `begin ${Task}`
-  | `end ${Task}`
-  | `refused ${Task}`
-  | `failed ${Compensation}`
-  | 'abort'
-  | 'end saga'
+  'begin saga' | `begin ${Task}` | `end ${Task}` | `refused ${Task}` | `failed ${Compensation}` | 'abort' | 'end saga'
 type Log = List<LogEntry>
 
 const Orchestrator = Record({

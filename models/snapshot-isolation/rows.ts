@@ -7,8 +7,7 @@ import { type Access, validateTransactions } from '../shared/list-append.js'
 
 /** `rp` reads the rows with keys from `low` to `high`, inclusive, and completes with their `[key, value]` pairs. */
 export type RowAccess =
-  | readonly ['rp', readonly ['keys', low: number, high: number], null]
-  | readonly ['insert', number, number]
+  readonly ['rp', readonly ['keys', low: number, high: number], null] | readonly ['insert', number, number]
 
 export type Steps = readonly (Access | RowAccess)[]
 

@@ -4,8 +4,7 @@ import type { NodeId, OpId } from '../../kernel/index.js'
 import { clientsValidator } from '../shared/clients.js'
 
 export type RegisterRequest =
-  | { f: 'read'; key?: string; at?: NodeId }
-  | { f: 'write'; key?: string; value: number; at?: NodeId }
+  { f: 'read'; key?: string; at?: NodeId } | { f: 'write'; key?: string; value: number; at?: NodeId }
 export type RegisterClients = readonly (readonly RegisterRequest[])[]
 
 export const readAt = (at: NodeId): RegisterRequest => ({ f: 'read', key: 'x', at })

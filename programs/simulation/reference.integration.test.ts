@@ -1,7 +1,8 @@
 /** Compares the semantics of timers and crashes with brute-force references, on small seeded programs. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { searchOf } from '../../explore/exhaustive/index.js'
+import { drawValues } from '../../kernel/draws/index.js'
 import type { AnyView } from '../../kernel/index.js'
 import { always } from '../../properties/kinds/property.js'
 import { fieldIn, observedValues, simulateSource } from '../../test/simulation/inline-program.js'
@@ -30,7 +31,7 @@ function timerPrograms(count: number): TimerProgram[] {
     minLength: 3,
     maxLength: 5,
   })
-  return fc.sample(plans, { seed: 1, numRuns: count }).map((plan) => {
+  return drawValues(plans, { seed: 1, count: count }).map((plan) => {
     // Parents 0 and 1 are the start and the operation; the others are earlier timers.
     const childrenOf = (parent: number): Timer[] =>
       plan.flatMap((each, i) =>
@@ -98,7 +99,7 @@ export const app = ({ config, disk, send }) => ({
 
 test('a crash leaves exactly the prefixes of a step that do not split consecutive writes', () => {
   const lists = fc.array(fc.constantFrom('write', 'send'), { minLength: 1, maxLength: 4 })
-  const programs = fc.sample(lists, { seed: 1, numRuns: 20 }).map((statements) => ({ statements }))
+  const programs = drawValues(lists, { seed: 1, count: 20 }).map((statements) => ({ statements }))
   const afterCrash = (view: AnyView) => {
     if (view.isUp('app') || view.inFlight.length > 0) return undefined
     const done = ['app', 'peer'].flatMap((node) => Object.keys(fieldIn(view, node, 'disk')))

@@ -36,8 +36,7 @@ const SECTIONS = {
 
 /** A paraphrase says no more than the tutorial does. Folklore is a common belief that the tutorial does not state. */
 export type Origin =
-  | { readonly kind: 'paraphrase'; readonly source: string; readonly section: string }
-  | { readonly kind: 'folklore' }
+  { readonly kind: 'paraphrase'; readonly source: string; readonly section: string } | { readonly kind: 'folklore' }
 
 export const FOLKLORE: Origin = { kind: 'folklore' }
 

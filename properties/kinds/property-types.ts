@@ -52,11 +52,7 @@ export interface ScriptProperty<View> extends Common<View> {
 export type AnyScript = ScriptProperty<AnyView>
 
 export type Property<View> =
-  | StateProperty<View>
-  | HistoryProperty<View>
-  | StepProperty<View>
-  | LivenessProperty<View>
-  | ScriptProperty<View>
+  StateProperty<View> | HistoryProperty<View> | StepProperty<View> | LivenessProperty<View> | ScriptProperty<View>
 /** A property with its view type erased. */
 export type AnyProperty = Property<AnyView>
 

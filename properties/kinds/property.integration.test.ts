@@ -1,5 +1,5 @@
 /** The quantifiers over nodes say what the plain predicates say, part by part as in one piece. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Judge } from '../../explore/judging/judge.js'
 import { type AnyView, System, viewOf } from '../../kernel/index.js'
@@ -38,7 +38,7 @@ const demands: readonly (readonly [string, AnyProperty, AnyProperty])[] = [
   ],
 ]
 
-test.each(demands)('%s', (_, quantified, plain) => {
+test.each(demands)('%s', async (_, quantified, plain) => {
   const system = new System(erased(raft))
   const judge = new Judge(system)
   let violated = 0
@@ -51,7 +51,7 @@ test.each(demands)('%s', (_, quantified, plain) => {
     // In one piece as well, as whoever calls it without its parts sees it.
     if (quantified.kind === 'always') expect(quantified.holds(viewOf(system, run.states[at]!))).toBe(false)
   }
-  fc.assert(fc.property(fc.nat(), agree), { numRuns: 150, seed: 4 })
+  await fc.assert(fc.property(fc.nat(), agree), { numRuns: 150, seed: 4 })
   expect(violated).toBeGreaterThan(5)
   expect(violated).toBeLessThan(150)
 })

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { History } from '../../checkers/history/index.js'
 import { Judge } from '../../explore/judging/judge.js'
@@ -20,7 +20,7 @@ const EVENTS = (['invoke', 'ok', 'fail', 'info'] as const).flatMap((type) =>
 )
 const histories = fc.array(fc.array(fc.constantFrom(...EVENTS), { maxLength: 8 }), { minLength: 30, maxLength: 30 })
 
-test('a cached result is that of the given history, whichever were given before', () => {
+test('a cached result is that of the given history, whichever were given before', async () => {
   const cached = derivedFromHistory((history) => JSON.stringify(history))
   const agree = (all: HistoryEvent[][]): void => {
     for (const history of all) expect(cached(history)).toBe(JSON.stringify(history))
@@ -28,10 +28,10 @@ test('a cached result is that of the given history, whichever were given before'
     for (const history of all)
       expect(cached(history.sort((a, b) => a.process - b.process))).toBe(JSON.stringify(history))
   }
-  fc.assert(fc.property(histories, agree), { numRuns: 20, seed: 1 })
+  await fc.assert(fc.property(histories, agree), { numRuns: 20, seed: 1 })
 })
 
-test('an operation ends at the next event of its process, even if a caller has changed an earlier result', () => {
+test('an operation ends at the next event of its process, even if a caller has changed an earlier result', async () => {
   const referenceSpans = (history: History) =>
     history.flatMap(({ type, f, key, process, value }, begin) => {
       if (type !== 'invoke') return []
@@ -46,7 +46,7 @@ test('an operation ends at the next event of its process, even if a caller has c
       expect(operationSpans({ history })).toEqual(referenceSpans(history))
     }
   }
-  fc.assert(fc.property(histories, agree), { numRuns: 20, seed: 1 })
+  await fc.assert(fc.property(histories, agree), { numRuns: 20, seed: 1 })
 })
 
 /** A system, and a state in which all three operations have ended. */

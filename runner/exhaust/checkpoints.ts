@@ -336,7 +336,7 @@ function read(
     const digest = createHash('sha256')
     const next = (bytes: number): Uint8Array => {
       const section = new Uint8Array(bytes)
-      for (let read = 0; read < bytes; )
+      for (let read = 0; read < bytes;)
         read += readSync(descriptor, section, read, Math.min(bytes - read, CHUNK_BYTES), at + read)
       at += bytes
       digest.update(section)

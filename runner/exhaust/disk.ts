@@ -30,7 +30,7 @@ export function createSpillFile(folder: string, memoryLimitBytes: number): Disk 
   }
   /** Repeats `transfer` until all bytes are done, because reads and writes may be partial. */
   const transferAll = (bytes: Uint8Array, at: number, transfer: FileTransfer): void => {
-    for (let done = 0; done < bytes.length; ) {
+    for (let done = 0; done < bytes.length;) {
       const moved = transfer(descriptor, bytes, done, Math.min(CHUNK_BYTES, bytes.length - done), at + done)
       if (moved === 0) throw new OutOfSpace(`the file in ${folder} was truncated`)
       done += moved

@@ -47,7 +47,7 @@ export async function exhaustTarget(
   const { target, notInCheckpoint = [], leftToCheck = [] } = plan
   const omitted = [...notInCheckpoint, ...leftToCheck]
   const inputs = { pool, stop, target, omitted, plan: limitsOf(plan), passBasis: 'searched' } as const
-  for (let state = new CheckState(inputs); ; ) {
+  for (let state = new CheckState(inputs); ;) {
     // There are no rounds, so no phase may leave work for a later one.
     state.isClosing = true
     await runPhases(exhaustPhases(plan, onProgress), state)

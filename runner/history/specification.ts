@@ -5,8 +5,7 @@ import { type SequentialSpecification, specificationNamed } from '../../checkers
 import { isModelFile } from '../loading/model-specifier.js'
 
 export type SpecificationReference =
-  | { readonly file: string }
-  | { readonly name: string; readonly options: FormatDefaults }
+  { readonly file: string } | { readonly name: string; readonly options: FormatDefaults }
 
 /** Returns `undefined` for an unknown name. Throws `UsageError` for a file that exports no specification. */
 export async function specificationOf(reference: SpecificationReference): Promise<SequentialSpecification | undefined> {

@@ -7,7 +7,7 @@ export function salvageBatch(
   request: BatchRequest,
 ): BatchResult | undefined {
   let longest: BatchResult | undefined
-  for (let [passing, failing] = [0, request.count]; failing - passing > 1; ) {
+  for (let [passing, failing] = [0, request.count]; failing - passing > 1;) {
     const count = (passing + failing) >> 1
     // A fresh sampler each time, because an error may leave its tables half updated.
     const result = tryOrUndefined(() =>

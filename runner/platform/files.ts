@@ -61,7 +61,7 @@ export function writePieces(file: string, pieces: Iterable<string>, options: Wri
 export function writeBytes(file: string, parts: Iterable<Uint8Array>, options: WriteOptions = {}): void {
   writeAtomically(file, options, (descriptor) => {
     for (const part of parts)
-      for (let written = 0; written < part.length; )
+      for (let written = 0; written < part.length;)
         written += writeSync(descriptor, part, written, Math.min(part.length - written, 2 ** 26))
     fsyncSync(descriptor)
   })

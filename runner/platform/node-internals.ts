@@ -6,6 +6,6 @@ export function expectNodeInternals(purpose: string, isPresent: Readonly<Record<
   const missing = Object.keys(isPresent).filter((name) => !isPresent[name])
   if (missing.length > 0)
     throw new UsageError(
-      `Faultline cannot ${purpose} on Node ${process.versions.node}, which lacks ${missing.join(' and ')}: use Node 24, or upgrade Faultline`,
+      `Faultline cannot ${purpose} on Node ${process.versions.node}, which lacks ${missing.join(' and ')}: use Node 26, or upgrade Faultline`,
     )
 }

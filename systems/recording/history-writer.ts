@@ -96,7 +96,7 @@ export class HistoryWriter {
     try {
       let written = writeSync(this.descriptor, text)
       if (written === Buffer.byteLength(text)) return
-      for (const bytes = Buffer.from(text); written < bytes.length; )
+      for (const bytes = Buffer.from(text); written < bytes.length;)
         written += writeSync(this.descriptor, bytes, written)
     } catch (error) {
       this.#failure = new UsageError(`cannot write ${this.file}: ${(error as Error).message}`)

@@ -70,7 +70,7 @@ export function signalProcess(entry: ProcessEntry, signal: NodeJS.Signals): void
  */
 export async function freezeTree(root: ProcessEntry, onSignalled: (entry: ProcessEntry) => void): Promise<void> {
   const deadline = performance.now() + STOP_TIMEOUT_MS
-  for (let level = [root]; level.length > 0; ) {
+  for (let level = [root]; level.length > 0;) {
     for (const entry of level) {
       onSignalled(entry)
       signalProcess(entry, 'SIGSTOP')

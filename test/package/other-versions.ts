@@ -1,10 +1,9 @@
 /** Tests the package in projects that have other versions of its dependencies. */
 import { copyFileSync, writeFileSync } from 'node:fs'
-import { delimiter, dirname, join } from 'node:path'
+import { delimiter, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { blocks, REPOSITORY, writeExamples } from '../cli/docs-project.js'
 import { folder, LONG, run } from '../cli/run.js'
-import { provideNewerNode } from './newer-node.js'
 import { install, succeeds } from './npm.js'
 
 const COUNTER = blocks('docs/guide/running-checks.md', 'ts')[0]!
@@ -39,8 +38,7 @@ test.each<fc.Arbitrary<Run>>([
 export function testOtherVersions(installed: string, tarball: () => string): void {
   test.each([4, 5])('the scaffold and the examples work with fast-check %i', LONG_TEST, async (version) => {
     const cwd = join(folder(), 'app')
-    const bin = version === 4 ? dirname(process.execPath) : await provideNewerNode(join(folder(), 'node'))
-    const env = { NO_COLOR: '1', PATH: [bin, join(cwd, 'node_modules/.bin'), process.env.PATH].join(delimiter) }
+    const env = { NO_COLOR: '1', PATH: [join(cwd, 'node_modules/.bin'), process.env.PATH].join(delimiter) }
     const sh = (command: string) => run('bash', ['-c', command], { cwd, env, ...LONG })
     await succeeds(run('npx', ['faultline', 'init', cwd], { cwd: installed, ...LONG }))
     await install(cwd, tarball(), `fast-check@${version}`)

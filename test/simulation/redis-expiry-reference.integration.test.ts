@@ -2,8 +2,9 @@
  * Compares the keys that can survive generated commands with those of trying every millisecond for every command.
  * @module-tag long
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { drawValues } from '../../kernel/draws/index.js'
 import { tries } from '../thorough.js'
 import { outcomesOf } from './redis-scripts.js'
 
@@ -13,11 +14,8 @@ const END_MS = (CLOCK.horizon + 1) * CLOCK.tickMs
 
 const writeOf = (isRenewal: fc.Arbitrary<boolean>) =>
   fc.record({ isRenewal, key: fc.constantFrom(...KEYS), ttlMs: fc.integer({ min: 2, max: 12 }) })
-const scripts = fc.sample(fc.tuple(writeOf(fc.constant(false)), writeOf(fc.constant(false)), writeOf(fc.boolean())), {
-  seed: 1,
-  numRuns: tries(6, 200),
-  unbiased: true,
-})
+const writes = fc.tuple(writeOf(fc.constant(false)), writeOf(fc.constant(false)), writeOf(fc.boolean()))
+const scripts = drawValues(fc.noBias(writes), { seed: 1, count: tries(6, 200) })
 type Write = (typeof scripts)[number][number]
 
 /** Each outcome lists the keys that are alive before each write, and at the end. */

@@ -1,9 +1,10 @@
 /** Tests that the kernel, random runs, explicit search and symbolic search agree with the reference about an event. */
-import fc from 'fast-check'
+
 import { beforeAll, expect, test } from 'vitest'
 import { exhaustVerdictOf, type SearchReport, searchOf } from '../../explore/exhaustive/index.js'
 import { Schedules } from '../../explore/index.js'
 import type { EventDefinition } from '../../kernel/base/events/index.js'
+import { drawValues } from '../../kernel/draws/index.js'
 import { type AnyProtocol, type AnyView, kindOf, type State, System, viewOf } from '../../kernel/index.js'
 import { isQuiescent } from '../../kernel/system/quiescence.js'
 import { always, finallyHolds } from '../../properties/kinds/property.js'
@@ -91,9 +92,9 @@ export function testAgreement(protocol: AnyProtocol, event: EventDefinition, fau
 
   test('random runs take it, keep to those steps, and replay from a trace file', () => {
     const { system, nameOf, successors } = kernel
-    const runs = fc
-      .sample(new Schedules(() => system, DEPTH), { seed: 1, numRuns: RUNS })
-      .filter(({ choices }) => choices.some((choice) => kindOf(choice.event) === event.kind))
+    const runs = drawValues(new Schedules(() => system, DEPTH), { seed: 1, count: RUNS }).filter(({ choices }) =>
+      choices.some((choice) => kindOf(choice.event) === event.kind),
+    )
     expect(runs.length).toBeGreaterThan(0)
     for (const names of runs.map(({ states }) => states.map(nameOf)))
       expect(names.slice(1).filter((name, i) => !successors.get(names[i]!)?.has(name))).toEqual([])

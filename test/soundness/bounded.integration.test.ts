@@ -2,7 +2,7 @@
  * Compares the automatic choice of search, and the restrictions, with a complete naive search. The state limits are so small
  * that breadth-first search rarely finishes. SOUNDNESS_CASES and SOUNDNESS_SEED select a longer or different run.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { searchBounded } from '../../explore/bounded/index.js'
 import { AutomaticSearch } from '../../explore/exhaustive/index.js'
@@ -29,9 +29,9 @@ const cases = fc.record({
   projection: fc.constantFrom('anonymous', 'anonymous', 'ordered', 'network', 'final'),
 })
 
-test('the automatic choice and the restrictions agree with the naive search', { timeout: 0 }, () => {
+test('the automatic choice and the restrictions agree with the naive search', { timeout: 0 }, async () => {
   const seen = new Set<string>()
-  fc.assert(
+  await fc.assert(
     fc.property(cases, ({ shape, changes, projection }) => {
       const protocol = changes.reduce(mutate, buildGenerated(shape))
       const naive = searchNaively(protocol, NAIVE_STATES)
@@ -72,7 +72,7 @@ test('the automatic choice and the restrictions agree with the naive search', { 
         } else if (restricted.some(({ isComplete }) => isComplete)) seen.add('only a restriction is complete')
       }
     }),
-    { numRuns: CASES, seed: SEED, unbiased: true, endOnFailure: true },
+    { numRuns: CASES, seed: SEED, plugins: [fc.unbiased()], endOnFailure: true },
   )
   expect([...seen]).toEqual(
     expect.arrayContaining([

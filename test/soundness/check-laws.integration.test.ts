@@ -1,5 +1,5 @@
 /** Laws of `check` as a whole, on generated models: its phases, rounds, shards and targets must combine without losing a finding. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Record } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
@@ -119,7 +119,7 @@ const FINDINGS = ['none', 'undecided', 'violation']
 
 test('more budget never removes a violation or an undecided state', async () => {
   const seen = new Set<string>()
-  const law = fc.asyncProperty(withoutError, budgets, budgets, async (depths, small, more) => {
+  const law = fc.property(withoutError, budgets, budgets, async (depths, small, more) => {
     const large = {
       runs: small.runs + more.runs,
       states: small.states + more.states,
@@ -145,7 +145,7 @@ test('any division into rounds gives one verdict', async () => {
   const seen = new Set<string>()
   const size = fc.integer({ min: 1, max: 300 })
   const firstRound = fc.record({ runs: size, states: size, guidedSteps: size })
-  const law = fc.asyncProperty(
+  const law = fc.property(
     withoutError,
     budgets,
     firstRound,
@@ -164,7 +164,7 @@ test('any division into rounds gives one verdict', async () => {
 })
 
 test('any division into shards gives one verdict', async () => {
-  const law = fc.asyncProperty(withoutError, budgets, fc.integer({ min: 2, max: 4 }), async (depths, given, count) => {
+  const law = fc.property(withoutError, budgets, fc.integer({ min: 2, max: 4 }), async (depths, given, count) => {
     const [checked, flags] = [locks(depths), { ...given, runs: given.runs + 500 }]
     const recorders = Array.from({ length: count }, () => new JobRecorder(NO_PATHS))
     const facts = []
@@ -189,28 +189,22 @@ test('any division into shards gives one verdict', async () => {
 test('after a complete search, check passes nothing that exhaust does not', async () => {
   const seen = new Set<string>()
   const value = fc.nat(3)
-  const law = fc.asyncProperty(
-    randomProtocols,
-    value,
-    value,
-    fc.integer({ min: 1, max: 3 }),
-    async (model, a, b, runs) => {
-      const lacks = (field: string, n: number) => (view: { nodes: { right: { [field: string]: number }[] } }) =>
-        view.nodes.right[0]![field] !== n
-      for (const property of [
-        always('n', lacks('n', a) as never),
-        finallyHolds('kept', lacks('kept', b) as never),
-        history('consistent', checkerOf('never', a)),
-      ]) {
-        const checked = suite(model as never, [property] as never)
-        const [target] = (await check(checked, { runs: 100 * runs, depth: 3, workers: 1, database: false })).targets
-        if (target!.search?.settings.at(-1)?.complete !== true) continue
-        const { verdict } = (await exhaust(checked, { workers: 1, database: false })).properties[0]!
-        if (verdict !== 'valid') expect(target!.verdict, property.name).not.toBe('valid')
-        seen.add(verdict)
-      }
-    },
-  )
+  const law = fc.property(randomProtocols, value, value, fc.integer({ min: 1, max: 3 }), async (model, a, b, runs) => {
+    const lacks = (field: string, n: number) => (view: { nodes: { right: { [field: string]: number }[] } }) =>
+      view.nodes.right[0]![field] !== n
+    for (const property of [
+      always('n', lacks('n', a) as never),
+      finallyHolds('kept', lacks('kept', b) as never),
+      history('consistent', checkerOf('never', a)),
+    ]) {
+      const checked = suite(model as never, [property] as never)
+      const [target] = (await check(checked, { runs: 100 * runs, depth: 3, workers: 1, database: false })).targets
+      if (target!.search?.settings.at(-1)?.complete !== true) continue
+      const { verdict } = (await exhaust(checked, { workers: 1, database: false })).properties[0]!
+      if (verdict !== 'valid') expect(target!.verdict, property.name).not.toBe('valid')
+      seen.add(verdict)
+    }
+  })
   await fc.assert(law, runsOf(12))
   expect([...seen]).toEqual(expect.arrayContaining(['unknown', 'valid']))
 })
@@ -222,7 +216,7 @@ test('an error in one target hides no violation in another', async () => {
     .tuple(erring, violating, fc.oneof(erring, withoutError))
     .chain((all) => fc.shuffledSubarray(all, { minLength: all.length }))
   const goals = fc.constantFrom<{ bail?: true; runs?: number }>({}, { bail: true }, { runs: 10_000 })
-  const law = fc.asyncProperty(configs, goals, async (all, goal) => {
+  const law = fc.property(configs, goals, async (all, goal) => {
     const { verdict, targets } = await check(locks(...all), { ...goal, workers: 1, database: false })
     expect(verdict).toBe('invalid')
     // Otherwise the violation ends the work on the other targets.

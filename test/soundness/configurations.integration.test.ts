@@ -2,7 +2,7 @@
  * Compares `check` with a complete `exhaust`, on generated quorum protocols whose smaller configurations and restrictions
  * behave differently: smaller quorums may fail to intersect, and without its operations nobody votes.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Record, Set } from 'immutable'
 import { expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
@@ -85,7 +85,7 @@ const violated = (properties: readonly { name: string; verdict: string }[]) =>
 test('check never contradicts a complete search of the requested configuration', async () => {
   const seen = new globalThis.Set()
   await fc.assert(
-    fc.asyncProperty(shapes, async (shape) => {
+    fc.property(shapes, async (shape) => {
       const subject = election(shape)
       const exhausted = await exhaust(subject, { workers: 1, all: true })
       const expected = violated(exhausted.properties)

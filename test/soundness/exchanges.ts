@@ -1,6 +1,6 @@
 /** Generated protocols that may exchange messages for ever, and a brute-force oracle for their progress. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Record } from 'immutable'
 import { type AnyProtocol, type Context, vocabulary } from '../../kernel/index.js'
 import { erased } from '../protocols.js'

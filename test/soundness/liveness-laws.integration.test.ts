@@ -1,5 +1,5 @@
 /** Liveness means the same in every search. Generated machines are tables of transitions, so that a brute-force oracle can judge them. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import { toModel } from '../../explore/exhaustive/model/index.js'
@@ -119,7 +119,7 @@ function isRefutedByRuns({ protocol, properties }: Suite): boolean {
 
 test('on machines, a complete search agrees with the oracle, and runs find nearly all of its violations and no others', async () => {
   const seen = { holds: 0, found: 0, missed: 0 }
-  const law = fc.asyncProperty(tables, async (table) => {
+  const law = fc.property(tables, async (table) => {
     const [checked, expected] = [machineOf(table), isViolated(table)]
     expect((await exhaust(checked, OPTIONS)).verdict === 'invalid').toBe(expected)
     const isFound = isRefutedByRuns(suiteOf(checked))
@@ -154,7 +154,7 @@ function isSmall(protocol: Suite['protocol']): boolean {
 
 test('whatever a run of a protocol refutes, a complete search refutes too', async () => {
   let compared = 0
-  const law = fc.asyncProperty(randomProtocols, protocolGoals, async (protocol, property) => {
+  const law = fc.property(randomProtocols, protocolGoals, async (protocol, property) => {
     const checked = suite(protocol as never, [property] as never)
     if (!isSmall(protocol) || !isRefutedByRuns(checked)) return
     expect(await exhaust(checked, OPTIONS)).toMatchObject({ complete: true, verdict: 'invalid' })
@@ -190,7 +190,7 @@ test('adding a true property never removes a violation', async () => {
     depth: fc.constant(12),
   })
   let violated = 0
-  const law = fc.asyncProperty(suites, truths, budgets, async (suiteWith, more, flags) => {
+  const law = fc.property(suites, truths, budgets, async (suiteWith, more, flags) => {
     const verdictWith = async (added: unknown[]) =>
       (await check(suiteWith(added), { ...OPTIONS, ...flags })).targets[0]!.properties.find(
         ({ name }) => name === 'goal',

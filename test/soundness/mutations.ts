@@ -1,5 +1,5 @@
 /** Handler mutations that apply to any protocol. Many of them falsify the declarations that the variant inherits. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { RecordOf } from 'immutable'
 import { type AnyProtocol, type Context, vocabulary } from '../../kernel/index.js'
 import type { NextOrChoose } from '../../kernel/vocabulary/vocabulary.js'

@@ -1,5 +1,5 @@
 /** The declaration of an open workload, and the tools that take its runs one step at a time. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { List } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import { latenciesOf } from '../../explore/analyses/cap/latency.js'
@@ -14,6 +14,7 @@ import { guardOpenEntries } from '../../kernel/system/workload/index.js'
 import { suite } from '../../properties/index.js'
 import { parseTrace } from '../../traces/index.js'
 import { erased, toy, toyWords } from '../protocols.js'
+import { runDetails } from '../run-details.js'
 import { type OpenScenario, propertiesFor, protocolWith } from './differential/open-protocol.js'
 
 const [read, write, stop] = [{ f: 'read' }, { f: 'write', value: 1 }, { f: 'stop' }] as const
@@ -107,11 +108,11 @@ const WRITE_THEN_READ = [
   { type: 'invoke', client: 'client2', node: 'cache', operation: read },
 ] as const
 
-test('fast-check finds the options that fail, and shrinks their run', () => {
+test('fast-check finds the options that fail, and shrinks their run', async () => {
   const readsOne = ({ system, last }: Run): boolean =>
     system.histories.eventsOf(last[system.at.history]!).some(({ f, value }) => f === 'read' && value === 1)
   const property = fc.property(schedules(protocolWith(OPEN)) as fc.Arbitrary<Run>, (run) => !readsOne(run))
-  expect(fc.check(property, { seed: 1, numRuns: 500 }).counterexample![0].schedule()).toEqual(WRITE_THEN_READ)
+  expect((await runDetails(property, { seed: 1, numRuns: 500 })).counterexample![0].schedule()).toEqual(WRITE_THEN_READ)
 })
 
 test('the explorer offers every option, and saves a run with a listed workload', async () => {

@@ -3,7 +3,7 @@
  * SOUNDNESS_CASES and SOUNDNESS_SEED select a longer or different run.
  */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { check, exhaust, replay } from '../../api/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
@@ -52,7 +52,7 @@ function allowedForEventually(oracle: ProgressOracle): string[] {
 test('progress is judged as by the oracle, and `check` never contradicts `exhaust`', { timeout: 0 }, async () => {
   const seen = new Set<string>()
   await fc.assert(
-    fc.asyncProperty(exchangeShapes, fc.constantFrom('depth-first', 'symbolic'), async (shape, search) => {
+    fc.property(exchangeShapes, fc.constantFrom('depth-first', 'symbolic'), async (shape, search) => {
       const protocol = buildExchange(shape)
       const oracle = new ProgressOracle(shape, protocol, STATES_MAX)
       if (oracle.states === undefined) return
@@ -78,7 +78,7 @@ test('progress is judged as by the oracle, and `check` never contradicts `exhaus
         }
       }
     }),
-    { numRuns: CASES, seed: SEED, unbiased: true, endOnFailure: true },
+    { numRuns: CASES, seed: SEED, plugins: [fc.unbiased()], endOnFailure: true },
   )
   expect([...seen]).toEqual(
     expect.arrayContaining([

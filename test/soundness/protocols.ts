@@ -1,5 +1,5 @@
 /** Small protocols whose `obsolete` and `symmetric` declarations are true: generated ones, and shipped ones. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Record } from 'immutable'
 import { type AnyProtocol, type Context, type NodeId, vocabulary } from '../../kernel/index.js'
 import { quorumStore } from '../../models/quorum-store/index.js'

@@ -1,5 +1,5 @@
 /** Every smaller scope that a check reports is confirmed by the reference semantics. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { proveScopes } from '../../explore/bounded/index.js'
 import { always } from '../../index.js'
@@ -11,7 +11,7 @@ import { searchNaively } from './oracle.js'
 const STATES_MAX = 1_500
 type Node = { n: number; kept: number }
 
-test('a reported scope has exactly the reported states, and its properties hold in all of them', () => {
+test('a reported scope has exactly the reported states, and its properties hold in all of them', async () => {
   const seen = { scopes: 0, withFault: 0, violations: 0 }
   const law = fc.property(randomProtocols, fc.nat(2), fc.nat(2), (protocol, n, kept) => {
     const holds = (node: unknown) => (node as Node).n !== n || (node as Node).kept !== kept
@@ -31,6 +31,6 @@ test('a reported scope has exactly the reported states, and its properties hold 
       seen.withFault += Number(budgets.crash + budgets.loss + budgets.duplication > 0)
     }
   })
-  fc.assert(law, { numRuns: tries(40, 400), seed: 1, endOnFailure: true })
+  await fc.assert(law, { numRuns: tries(40, 400), seed: 1, endOnFailure: true })
   expect(Math.min(...Object.values(seen))).toBeGreaterThan(3)
 })

@@ -1,5 +1,5 @@
 /** Compares the proof that every state leads to a quiescent one with a brute-force search, on repeating networks. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { alwaysSettles } from '../../explore/liveness/progress/draining.js'
 import { EVENT, isQuiescent, kindOf, type State, System } from '../../kernel/index.js'
@@ -31,9 +31,9 @@ function explore(system: System) {
   return { taken, settles: settling.size === states.size }
 }
 
-test('a protocol that is proved to settle reaches a quiescent state from every state', () => {
+test('a protocol that is proved to settle reaches a quiescent state from every state', async () => {
   const seen = new Set<string>()
-  fc.assert(
+  await fc.assert(
     fc.property(exchangeShapes, fc.constantFrom(1, Infinity, Infinity), (shape, timeout) => {
       // The caller of `alwaysSettles` rules out a recovery budget that runs out.
       if (shape.faults.crash === 2) return
@@ -46,7 +46,7 @@ test('a protocol that is proved to settle reaches a quiescent state from every s
       if (isProved) expect(explored.settles).toBe(true)
       seen.add(isProved ? 'proved' : explored.settles ? 'left to probes' : 'does not settle')
     }),
-    { numRuns: tries(300, 5_000), seed: 1, unbiased: true, endOnFailure: true },
+    { numRuns: tries(300, 5_000), seed: 1, plugins: [fc.unbiased()], endOnFailure: true },
   )
   expect([...seen].sort()).toEqual(['does not settle', 'left to probes', 'proved'])
 })

@@ -3,7 +3,7 @@
  * SOUNDNESS_CASES and SOUNDNESS_SEED select a longer or different run. SOUNDNESS_STATES deepens the naive search, which stops
  * after the level that exceeds this number of states.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import { type Reductions, searchOf } from '../../explore/exhaustive/index.js'
@@ -121,7 +121,7 @@ async function compareCommands({ protocol, naive, expected }: Subject): Promise<
 test('every search agrees with the naive one', { timeout: 300_000 + CASES * 2_000 }, async () => {
   const statuses = new Set<string>()
   await fc.assert(
-    fc.asyncProperty(cases, async ({ shape, changes, projection, order }) => {
+    fc.property(cases, async ({ shape, changes, projection, order }) => {
       const protocol = changes.reduce(mutate, 'name' in shape ? buildShipped(shape) : buildGenerated(shape))
       const naive = searchNaively(protocol, NAIVE_STATES)
       const subject = { protocol, naive, expected: deriveProperties(naive, projection, FORBIDDEN_STATES) }
@@ -131,7 +131,7 @@ test('every search agrees with the naive one', { timeout: 300_000 + CASES * 2_00
         for (const status of compareSymbolic(subject, obsolete)) statuses.add(status)
       await compareCommands(subject)
     }),
-    { numRuns: CASES, seed: SEED, unbiased: true, endOnFailure: true },
+    { numRuns: CASES, seed: SEED, plugins: [fc.unbiased()], endOnFailure: true },
   )
   // The generators must produce both true and false declarations.
   expect([...statuses]).toEqual(

@@ -1,5 +1,5 @@
 /** Compares the verdicts of step properties on generated machines with a walk over all transitions. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { buildCounterexample } from '../../explore/counterexamples/counterexample.js'
 import { toModel } from '../../explore/exhaustive/model/index.js'
@@ -59,7 +59,7 @@ const ladder = (forbidden: number) =>
 const via = ({ n: from }: Untyped, { n: to }: Untyped) =>
   (from < to ? range(from + 1, to - 1) : range(to + 1, from - 1).reverse()).map((n) => ({ n }))
 
-test('random machines', () => {
+test('random machines', async () => {
   const seen = new Set<string>()
   const agrees = fc.property(machines, small, small, (machine, a, b) => {
     const graph = machineGraph(machine)
@@ -121,7 +121,7 @@ test('random machines', () => {
       searched.release()
     }
   })
-  fc.assert(agrees, { seed: 1, numRuns: tries(50, 1500), endOnFailure: true })
+  await fc.assert(agrees, { seed: 1, numRuns: tries(50, 1500), endOnFailure: true })
   expect(seen.size).toBe(18)
 })
 

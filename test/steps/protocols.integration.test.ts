@@ -1,5 +1,5 @@
 /** Compares the verdicts of step properties on generated protocols with a walk over all transitions. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Record } from 'immutable'
 import { expect, test } from 'vitest'
 import { searchOf, symbolicSearchOf } from '../../explore/exhaustive/sound-search.js'
@@ -167,12 +167,12 @@ function expectAgreement(
 
 const parameters = [fc.tuple(small, small, small), fc.constantFrom(...TYPES)] as const
 
-test('random protocols', () => {
+test('random protocols', async () => {
   const seen = new Set<string>()
   const agrees = fc.property(randomProtocols, ...parameters, (protocol, numbers, type) =>
     expectAgreement(protocol, 'left', numbers, type, seen),
   )
-  fc.assert(agrees, { seed: 1, numRuns: tries(40, 1500), endOnFailure: true })
+  await fc.assert(agrees, { seed: 1, numRuns: tries(40, 1500), endOnFailure: true })
   for (const name of ['change', 'event', 'message', 'network', 'history', 'grows', 'once', 'volatile', 'refines'])
     expect([...seen]).toEqual(
       expect.arrayContaining([`${name} true`, `${name} false`, `sampled ${name}`, `guided ${name}`]),
@@ -216,12 +216,12 @@ const symmetricProtocols = fc
     return erased(protocol({ name: 'peers', roles: { peer }, cluster: () => ({ peer: 3 }), ...rest }))
   })
 
-test('protocols with symmetry and obsolete messages', () => {
+test('protocols with symmetry and obsolete messages', async () => {
   const seen = new Set<string>()
   const types = fc.constantFrom('deliver', 'timeout', 'crash', 'lose')
   const agrees = fc.property(symmetricProtocols, parameters[0], types, (each, numbers, type) =>
     expectAgreement(each, 'peer', numbers, type, seen),
   )
-  fc.assert(agrees, { seed: 1, numRuns: tries(25, 500), endOnFailure: true })
+  await fc.assert(agrees, { seed: 1, numRuns: tries(25, 500), endOnFailure: true })
   expect([...seen]).toEqual(expect.arrayContaining(['renamed', 'dropped true', 'dropped false', 'one node false']))
 })

@@ -1,5 +1,5 @@
 /** Arbitrary small, internally consistent traces for property tests. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Json } from '../../kernel/index.js'
 import type { Trace } from '../../traces/trace.js'
 import { type Effects, Story } from './story.js'

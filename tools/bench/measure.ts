@@ -21,7 +21,7 @@ export function measure(run: () => void, budget: number): Times {
     for (let i = 0; i < runs; i += 1) run()
   }
   const rounds: Times[] = []
-  for (const begin = performance.now(); rounds.length < 3 || performance.now() - begin < budget * 1000; )
+  for (const begin = performance.now(); rounds.length < 3 || performance.now() - begin < budget * 1000;)
     rounds.push(measureOnce(round))
   sampleLoad()
   return { cpu: median(rounds.map(({ cpu }) => cpu)) / runs, wall: median(rounds.map(({ wall }) => wall)) / runs }

@@ -1,6 +1,7 @@
 /** Compares a random run of `replicated` with one of a plain fast-check driver, which steps the same replicas. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Sampler } from '../../explore/index.js'
+import { drawValues } from '../../kernel/draws/index.js'
 import { type AnyReplicatedType, type Packet, Replica } from '../../programs/implementation/internal.js'
 import type { Suite } from '../../properties/index.js'
 import { importFile } from '../../runner/loading/index.js'
@@ -11,7 +12,7 @@ const RUNS = 50
 const ROUNDS = 3
 const NODES = ['replica1', 'replica2', 'replica3']
 /** The driver's runs are as long as those of the kit, which go on until nothing is left to do. */
-const CHOICES = fc.infiniteStream(fc.nat(), { noHistory: true })
+const CHOICES = fc.iterator(fc.nat(), { minLength: Infinity, noHistory: true })
 
 /** Returns the number of steps. */
 function runPlainly(type: AnyReplicatedType, choices: Iterator<number>): number {
@@ -68,7 +69,7 @@ export async function benchReplicated(): Promise<void> {
         }).steps,
     ),
     plain: measure(() =>
-      fc.sample(CHOICES, { seed: round, numRuns: RUNS }).reduce((sum, choices) => sum + runPlainly(type, choices), 0),
+      drawValues(CHOICES, { seed: round, count: RUNS }).reduce((sum, choices) => sum + runPlainly(type, choices), 0),
     ),
   })).slice(1)
   for (const subject of ['kit', 'plain'] as const) {

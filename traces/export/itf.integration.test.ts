@@ -1,6 +1,6 @@
 /** Checks the ITF export against its schema, our parser and the original run. */
 import { Ajv2020 } from 'ajv/dist/2020.js'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { canonicalText, System } from '../../kernel/index.js'
 import { twoPhaseCommit } from '../../models/two-phase-commit/index.js'
@@ -74,8 +74,8 @@ test('the loop starts at the state after the start of the cycle, or at the last 
   expect([loop(0), loop(3), loop(6), loop(7)]).toEqual([1, 4, 7, 7])
 })
 
-test('every trace is written as ITF, hostile names and values as text', () => {
-  fc.assert(
+test('every trace is written as ITF, hostile names and values as text', async () => {
+  await fc.assert(
     fc.property(arbitraryTrace, (trace) => {
       const { text, losses } = toItfTrace(trace)
       const { states, ...rest } = read(text)

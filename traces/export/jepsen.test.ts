@@ -1,6 +1,6 @@
 /** Checks the Jepsen export with our parser and an independent EDN parser. */
 import { parseEDNString } from 'edn-data'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readHistory } from '../../checkers/history/index.js'
 import { tries } from '../../test/thorough.js'
@@ -58,8 +58,8 @@ test('a client continues as a new process after an unknown outcome', () => {
   ])
 })
 
-test('both parsers read every history, and it matches the client events', () => {
-  fc.assert(
+test('both parsers read every history, and it matches the client events', async () => {
+  await fc.assert(
     fc.property(arbitraryTrace, (trace) => {
       fc.pre(eventsOf(trace).length > 0 && !/\d{16}|\de\+/.test(JSON.stringify(trace.steps)))
       const { text } = toJepsenEdn(trace)

@@ -1,6 +1,6 @@
 /** Checks the Markdown export with a GitHub Flavored Markdown parser. */
 
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { lexer, type Token, type Tokens, walkTokens } from 'marked'
 import { describe, expect, it } from 'vitest'
 import { tries } from '../../test/thorough.js'
@@ -115,7 +115,7 @@ describe('a report in Markdown', () => {
     expect(markdownText(seen)).not.toMatch(/(^|\W)[@#]\w|:\w+:|https?:\/\//)
   })
 
-  it('never lets model names or values become syntax', () => {
+  it('never lets model names or values become syntax', async () => {
     const isSyntax = ({ type }: Token) =>
       ['link', 'image', 'em', 'strong', 'del', 'codespan', 'hr', 'blockquote'].includes(type)
     const check = (text: string, rows: number) => {
@@ -130,7 +130,7 @@ describe('a report in Markdown', () => {
       for (const cells of table?.rows ?? []) expect(cells).toHaveLength(4)
     }
     check(toMarkdown(hostile, { notes: [{ label: 'BUG', text: HOSTILE[0] }] }).text, hostile.steps.length)
-    fc.assert(
+    await fc.assert(
       fc.property(arbitraryTrace, (trace) => check(toMarkdown(trace).text, trace.steps.length)),
       { numRuns: tries(100, 2_000) },
     )

@@ -9,7 +9,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { tries } from '../../test/thorough.js'
 import { arbitraryTrace } from '../../test/traces/arbitrary.js'
@@ -127,7 +127,7 @@ describe('a Mermaid diagram', () => {
 
   it('parses for every trace, with every text intact', async () => {
     await fc.assert(
-      fc.asyncProperty(arbitraryTrace, async (trace) => {
+      fc.property(arbitraryTrace, async (trace) => {
         const { text } = toMermaid(trace)
         const drawn = text.split('\n').filter((line) => /^ {2}\S+(->>|-->>|-x)\S+: /.test(line)).length
         const read = await readBack(text)
@@ -139,7 +139,7 @@ describe('a Mermaid diagram', () => {
 
   it('preserves any displayable text', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.string({ unit: 'binary', minLength: 1, maxLength: 12 }), async (word) => {
+      fc.property(fc.string({ unit: 'binary', minLength: 1, maxLength: 12 }), async (word) => {
         const [line] = await readBack(`sequenceDiagram\na->>b: @1 ${mermaidText(word)}.`)
         expect(line).toBe(`SOLID a b: @1 ${escapeInvisible(word)}.`)
       }),

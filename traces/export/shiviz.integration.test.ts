@@ -1,5 +1,5 @@
 /** Checks the log against ShiViz's parser and clock rules, and its clocks against the trace's messages. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { tries } from '../../test/thorough.js'
 import { arbitraryTrace } from '../../test/traces/arbitrary.js'
@@ -139,8 +139,8 @@ test('a duplicate carries exactly the clock of its original', () => {
   expect(eventAt(shiviz(text), 'b', 4)!.clock).toEqual({ a: 1, b: 1 })
 })
 
-test('every trace gives a valid log, whatever its names and values', () => {
-  fc.assert(
+test('every trace gives a valid log, whatever its names and values', async () => {
+  await fc.assert(
     fc.property(arbitraryTrace, (trace) => expectProper(shiviz(toShiViz(trace).text))),
     { numRuns: tries(60, 500) },
   )

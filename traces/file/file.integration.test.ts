@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { BUDGETS } from '../../kernel/index.js'
 import { tries } from '../../test/thorough.js'
@@ -28,8 +28,8 @@ function messageAfter(from: string | RegExp, to: string): string {
 }
 
 describe('formatTrace', () => {
-  it('writes what parseTrace reads', () => {
-    fc.assert(
+  it('writes what parseTrace reads', async () => {
+    await fc.assert(
       fc.property(arbitraryTrace, (trace) => {
         expect(parseTrace(formatProtocolTrace(trace), 'a.json')).toEqual(trace)
       }),
@@ -94,10 +94,10 @@ describe('parseTrace of a damaged file', () => {
     expect(messageOf(`{"format": ${'{"a":'.repeat(500)}1${'}'.repeat(501)}`)).toContain('levels of nesting')
   })
 
-  it('never throws anything but TraceFileError, whatever one value is replaced with', () => {
+  it('never throws anything but TraceFileError, whatever one value is replaced with', async () => {
     const json: unknown = JSON.parse(text)
     const paths = leaves(json)
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...paths), fc.jsonValue(), (path, value) => {
         const message = messageOf(JSON.stringify(replaced(json, path, value), null, 1))
         expect(message).toMatch(/^no error$|^a\.json:\d+:\d+: expected .*(, got | — did you mean )/)

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { Ajv2020 } from 'ajv/dist/2020.js'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import stringWidth from 'string-width'
 import { describe, expect, it } from 'vitest'
 import { compareJson } from '../../kernel/base/json.js'
@@ -59,7 +59,7 @@ const plain = { width: 100, ascii: false, color: false }
 const lines = (trace: ItfTrace, options = plain) => renderItfTrace(trace, options).split('\n')
 
 describe('values of ITF', () => {
-  it('round-trip every representable value', () => {
+  it('round-trip every representable value', async () => {
     const text = fc.string({ unit: 'binary', maxLength: 6 })
     const { json } = fc.letrec<{ json: Json }>((tie) => ({
       json: fc.oneof(
@@ -77,7 +77,7 @@ describe('values of ITF', () => {
         ),
       ),
     }))
-    fc.assert(
+    await fc.assert(
       fc.property(json, (value) => {
         expect(canonicalText(fromItf(toItf(value)))).toBe(canonicalText(value))
         expect(valid({ vars: ['x'], states: [{ x: toItf(value) }] })).toBe(true)
@@ -193,7 +193,7 @@ describe('a trace of states', () => {
     expect(() => parseItfTrace(JSON.stringify(value, null, 1), 'x.itf.json')).toThrow(/^x\.itf\.json:\d+:\d+: /)
   })
 
-  it('is refused exactly for a schema violation, a missing or repeated variable, or an invalid loop', () => {
+  it('is refused exactly for a schema violation, a missing or repeated variable, or an invalid loop', async () => {
     const mark = fc.constantFrom('#bigint', '#tup', '#set', '#map', '#unserializable', '#bag', 'a')
     const { any } = fc.letrec<{ any: unknown }>((tie) => ({
       any: fc.oneof(
@@ -207,7 +207,7 @@ describe('a trace of states', () => {
       ),
     }))
     const seen = { yes: 0, no: 0 }
-    fc.assert(
+    await fc.assert(
       fc.property(any, (x) => {
         const trace = { vars: ['x'], states: [{ x }] }
         const isFine = valid(trace)

@@ -1,6 +1,6 @@
 /** Checks the SVG image with an XML parser. */
 import { readFileSync } from 'node:fs'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { SaxesParser } from 'saxes'
 import { describe, expect, it } from 'vitest'
 import { tries } from '../../test/thorough.js'
@@ -186,8 +186,8 @@ describe('the picture of a counterexample', () => {
     expect(/(?!\n)[\p{Cc}\p{Cf}\p{Cs}]/u.exec(text)).toBeNull()
   })
 
-  it('is well-formed and inside its frame for every trace, and steps go down', () => {
-    fc.assert(
+  it('is well-formed and inside its frame for every trace, and steps go down', async () => {
+    await fc.assert(
       fc.property(arbitraryTrace, (trace) => {
         const elements = parsed(toSvg(trace).text)
         expectProper(elements)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import stringWidth from 'string-width'
 import { describe, expect, it } from 'vitest'
 import { CanvasLine } from './canvas.js'
@@ -14,8 +14,8 @@ const text = fc.oneof(
 )
 
 describe('CanvasLine', () => {
-  it('keeps its width for any text at any column', () => {
-    fc.assert(
+  it('keeps its width for any text at any column', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.tuple(fc.integer({ min: -3, max: 42 }), text), { maxLength: 8 }), (strokes) => {
         const line = new CanvasLine(40)
         for (const [column, written] of strokes) line.put(column, pen.clean(written), 'plain')
@@ -34,8 +34,8 @@ describe('CanvasLine', () => {
 })
 
 describe('flow', () => {
-  it('never exceeds the width', () => {
-    fc.assert(
+  it('never exceeds the width', async () => {
+    await fc.assert(
       fc.property(fc.array(text, { maxLength: 6 }), fc.integer({ min: 8, max: 60 }), (texts, width) => {
         const lines = wrapPhrases(
           texts.map((written) => phrase(written)),
@@ -49,8 +49,8 @@ describe('flow', () => {
     )
   })
 
-  it('loses nothing and keeps the order', () => {
-    fc.assert(
+  it('loses nothing and keeps the order', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.string()), fc.integer({ min: 8, max: 60 }), (texts, width) => {
         const lines = wrapPhrases(
           texts.map((written) => phrase(written)),

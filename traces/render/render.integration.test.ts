@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import stringWidth from 'string-width'
 import { describe, expect, it } from 'vitest'
 import { tries } from '../../test/thorough.js'
@@ -62,8 +62,8 @@ describe('renderTrace', () => {
 
   const options = fc.record({ width: fc.integer({ min: 40, max: 200 }), ascii: fc.boolean(), color: fc.boolean() })
 
-  it('never exceeds the width, whatever the names and values are', () => {
-    fc.assert(
+  it('never exceeds the width, whatever the names and values are', async () => {
+    await fc.assert(
       fc.property(arbitraryTrace, options, (trace, chosen) => {
         expect(tooWide(renderProtocolTrace(trace, chosen), chosen.width)).toEqual([])
         expect(tooWide(renderProtocolTrace(trace, { ...chosen, summary }), chosen.width)).toEqual([])
@@ -72,8 +72,8 @@ describe('renderTrace', () => {
     )
   })
 
-  it('prints only 7-bit characters in ascii mode, and no control characters in any', () => {
-    fc.assert(
+  it('prints only 7-bit characters in ascii mode, and no control characters in any', async () => {
+    await fc.assert(
       fc.property(arbitraryTrace, options, (trace, chosen) => {
         const text = without(renderProtocolTrace(trace, chosen)).replaceAll('\n', '')
         expect(text).toMatch(chosen.ascii ? /^[ -~]*$/ : /^[^\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]*$/u)

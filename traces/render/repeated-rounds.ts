@@ -27,7 +27,7 @@ const HIDDEN_ROUNDS_MIN = 2
 /** Returns the rows in order, with each stretch in place of those that it hides. The last row is never hidden. */
 export function foldRounds<Row extends ShapedRow>(rows: readonly Row[]): (Row | RepeatedRounds<Row>)[] {
   const folded: (Row | RepeatedRounds<Row>)[] = []
-  for (let start = 0, shownFrom = 0; start < rows.length; ) {
+  for (let start = 0, shownFrom = 0; start < rows.length;) {
     const { size, rounds } = longestRepetition(rows, start, start - shownFrom)
     if (size * rounds < HIDDEN_ROWS_MIN) {
       folded.push(rows[start++]!)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import stringWidth from 'string-width'
 import { expect, test } from 'vitest'
 import { arbitraryTrace } from '../../test/traces/arbitrary.js'
@@ -71,8 +71,8 @@ test('a summary is shorter, keeps every fault, and says how to get the rest', ()
   )
 })
 
-test('a summary fits the width, and calls a step idle only if it is', () => {
-  fc.assert(
+test('a summary fits the width, and calls a step idle only if it is', async () => {
+  await fc.assert(
     fc.property(arbitraryTrace, fc.integer({ min: 40, max: 200 }), (trace, width) => {
       const text = summary(trace, width)
       expect(text.split('\n').filter((line) => stringWidth(line) > width)).toEqual([])

@@ -1,5 +1,5 @@
 /** Checks that a report matches its trace and has no dangling references. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { arbitraryTrace } from '../../test/traces/arbitrary.js'
 import { failoverLosesWrite, fixtures, newThenOldRead, replayedEffect } from '../../test/traces/fixtures.js'
@@ -95,8 +95,8 @@ describe('a report', () => {
     expect(dangling(reportOf(trace))).toEqual([])
   })
 
-  it('of any trace has no dangling references, survives JSON, and is deterministic', () => {
-    fc.assert(
+  it('of any trace has no dangling references, survives JSON, and is deterministic', async () => {
+    await fc.assert(
       fc.property(arbitraryTrace, (trace) => {
         const report = reportOf(trace)
         expect(dangling(report)).toEqual([])

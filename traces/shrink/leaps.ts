@@ -46,7 +46,7 @@ export function withShortLeaps(failing: Run, attempt: Attempt): Run {
   let best = failing
   for (let step = 0; step < best.length; step++) {
     const lengthNow = (): number => ticksByStep(best)[step] ?? 0
-    for (let tooShort = 0; lengthNow() - tooShort > 1; ) {
+    for (let tooShort = 0; lengthNow() - tooShort > 1;) {
       const middle = Math.floor((tooShort + lengthNow()) / 2)
       const shorter = attempt(withTicks(best, ticksByStep(best).with(step, middle)))
       if (shorter === undefined) tooShort = middle

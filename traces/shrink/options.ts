@@ -17,7 +17,7 @@ export function withEarlierOptions(
   budget: ShrinkBudget = new ShrinkBudget(),
 ): Run {
   if (found.length === 0) return found
-  for (let run = found; ; ) {
+  for (let run = found; ;) {
     const shrunk = shrinkRun(run, failsAt, { isQuick: true, shouldStop, budget }).run
     const simpler = budget.isSpent('removal') ? undefined : failingWithEarlierOption(shrunk, failsAt, shouldStop)
     if (simpler === undefined) return shrunk

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Run, replayEnabled, replayExactly, System } from '../../kernel/index.js'
 import { shortestTo } from '../../test/breadth-first.js'
@@ -162,12 +162,12 @@ test('two events that only cancel each other are left out together', () => {
   expect(shrunkNotes(['a', 'n', 'b', 'end'], isEven)).toEqual(['n', 'end'])
 })
 
-test('events that become superfluous one after the other, in any order, are all left out', () => {
+test('events that become superfluous one after the other, in any order, are all left out', async () => {
   const chain = Array.from({ length: 11 }, (_, i) => String.fromCharCode(97 + i))
   // Each event is needed while its predecessor in the chain is present.
   const isClosed = (seen: ReadonlySet<string>) =>
     seen.has('end') && chain.every((x, i) => i === 0 || !seen.has(chain[i - 1]!) || seen.has(x))
-  fc.assert(
+  await fc.assert(
     fc.property(fc.shuffledSubarray(chain, { minLength: chain.length }), (order) => {
       expect(shrunkNotes([...order, 'end'], isClosed)).toEqual(['end'])
     }),

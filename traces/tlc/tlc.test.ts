@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { tries } from '../../test/thorough.js'
 import { type Itf, type ItfTrace, renderItfTrace } from '../itf/index.js'
@@ -113,7 +113,7 @@ describe('TLC text output', () => {
   })
 })
 
-test('values round-trip in any layout', () => {
+test('values round-trip in any layout', async () => {
   const name = fc.stringMatching(/^[a-z_][a-z0-9_]{0,4}$/).filter((text) => !/^_+$/.test(text))
   const { value } = fc.letrec<{ value: Itf }>((tie) => ({
     value: fc.oneof(
@@ -130,10 +130,10 @@ test('values round-trip in any layout', () => {
       fc.dictionary(name, tie('value'), { minKeys: 1, maxKeys: 3, noNullPrototype: true }),
     ),
   }))
-  const blank = fc.infiniteStream(fc.constantFrom('', ' ', '  ', '\n   '))
-  fc.assert(
+  const blank = fc.iterator(fc.constantFrom('', ' ', '  ', '\n   '), { minLength: Infinity })
+  await fc.assert(
     fc.property(value, blank, (expected, blanks) => {
-      const text = `State 1: <Initial predicate>\n/\\ v = ${written(expected, () => blanks.next().value)}\n/\\ w = 1\n\nState 2: Stuttering\n`
+      const text = `State 1: <Initial predicate>\n/\\ v = ${written(expected, () => blanks.next().value!)}\n/\\ w = 1\n\nState 2: Stuttering\n`
       expect(read(text).states[0]).toMatchObject({ v: unquoted(expected), w: { '#bigint': '1' } })
     }),
     { numRuns: tries(200, 5000) },

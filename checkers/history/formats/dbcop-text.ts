@@ -38,7 +38,7 @@ function read(source: Source): RecordedTransactions {
 const TRANSACTION = /\s*\[([^\]]*)\](!?)\s*/y
 
 function* parseTransactionLine(source: Source, line: SourceLine) {
-  for (let at = 0; at < line.text.length; ) {
+  for (let at = 0; at < line.text.length;) {
     TRANSACTION.lastIndex = at
     const found = TRANSACTION.exec(line.text)
     if (!found) throw malformedError(source, line, at, { expected: 'a transaction such as "[x:=1 y==2]"' })

@@ -1,5 +1,5 @@
 /** A repeated key that could change a verdict is an error. `isolation/duplicate-rows.test.ts` has those of queries. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { readHistory, readTransactions } from '../index.js'
 import { findDuplicateKeys } from './duplicate-keys.js'
@@ -37,8 +37,8 @@ test.each([
   expect(readHistory(text).history.at(-1)).toMatchObject({ type: 'ok', value: 1 })
 })
 
-test('finds a repeated key beside any value, and none in the value alone', () => {
-  fc.assert(
+test('finds a repeated key beside any value, and none in the value alone', async () => {
+  await fc.assert(
     fc.property(fc.json(), fc.string(), (value, key) => {
       const find = (text: string) => findDuplicateKeys(text, JSON.parse(text))
       const field = `${JSON.stringify(key)}:${value}`

@@ -14,7 +14,7 @@ export function contract(
   isOrdered: (key: number) => boolean,
 ): readonly Hop[] {
   const rest = [...hops]
-  for (let i = 0; i < rest.length && rest.length > 2; ) {
+  for (let i = 0; i < rest.length && rest.length > 2;) {
     const [here, next, after] = [0, 1, 2].map((offset) => rest[(i + offset) % rest.length]!) as [Hop, Hop, Hop]
     const kind = mergedKind(here, next, isOrdered)
     const joinsAntiDependencies = rw === 'apart' && kind === RW && after.kind === RW

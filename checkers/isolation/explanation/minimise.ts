@@ -34,7 +34,7 @@ export function minimise(
   const subset = closeSubset(history, transactions)
   // Trust the subset if there is no time left to check it.
   let kept = shrinker.isBudgetSpent || shrinker.isInvalid(subset) ? subset : allSteps(history)
-  for (let before = Number.POSITIVE_INFINITY; weightOf(kept) < before && !shrinker.isBudgetSpent; ) {
+  for (let before = Number.POSITIVE_INFINITY; weightOf(kept) < before && !shrinker.isBudgetSpent;) {
     before = weightOf(kept)
     kept = shrinker.withoutTransactions(kept)
     kept = shrinker.withoutSteps(kept)
@@ -81,7 +81,7 @@ class Shrinker {
   withoutTransactions(all: RetainedSteps): RetainedSteps {
     let kept = all
     for (let size = Math.ceil(kept.size / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-      for (let from = 0; from < kept.size && !this.isBudgetSpent; ) {
+      for (let from = 0; from < kept.size && !this.isBudgetSpent;) {
         const candidate = this.#tryRemove(kept, [...kept.keys()].slice(from, from + size), [])
         if (candidate === undefined) from += size
         else kept = candidate

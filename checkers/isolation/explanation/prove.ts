@@ -77,7 +77,7 @@ function withOrders(
   const settled = new Set(decided)
   const isPresent = committedPredicate(context)
   const pairs = openPairs(seen).filter(({ first, second }) => isPresent(first) && isPresent(second))
-  for (let progress = true; progress; ) {
+  for (let progress = true; progress;) {
     progress = false
     for (const pair of pairs) {
       if (settled.has(nameOf(pair))) continue

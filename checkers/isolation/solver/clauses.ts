@@ -61,7 +61,7 @@ export class Clauses {
     this.learned.length = 0
     const end = this.#cells.length
     let to = 0
-    for (let from = 0; from < end; ) {
+    for (let from = 0; from < end;) {
       const size = cells[from]! + HEADER
       if (!deleted.has(from)) {
         cells.copyWithin(to, from, from + size)

@@ -97,7 +97,7 @@ export class ClosingEdges {
   /** Returns the active backward edges. A path that closes one stays between its endpoints. */
   backwardEdges(): Int32Array {
     const backward = this.#backward
-    for (let i = 0; i < backward.length; ) if (this.#retain(i)) i += 1
+    for (let i = 0; i < backward.length;) if (this.#retain(i)) i += 1
     return backward.values.subarray(0, backward.length)
   }
 
@@ -118,7 +118,7 @@ export class ClosingEdges {
     const { rank } = this.graph
     const backward = this.#backward
     const [begin, end] = [rank[from[shown]!]!, rank[to[shown]!]!]
-    for (let i = 0; i < backward.length; ) {
+    for (let i = 0; i < backward.length;) {
       if (!this.#retain(i)) continue
       const edge = backward.values[i]!
       i += 1

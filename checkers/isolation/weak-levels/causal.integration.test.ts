@@ -64,7 +64,7 @@ test.each(['flow', 'clocks', 'flow without sessions'])(
       let sequence = topologicalOrder(context.estimatedOrder, context.base, none)!
       const sees = closure(sequence, seenBy)
       const all = [...missedWrites(observations, sees)]
-      for (let length = -1; length < forced.length; ) {
+      for (let length = -1; length < forced.length;) {
         length = forced.length
         forced.filterBy(sequence.rank)
         causal.force(forced, sequence)

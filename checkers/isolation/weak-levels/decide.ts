@@ -93,7 +93,7 @@ function refute(context: InferenceContext, level: WeakLevel, rule: LevelRule): r
   const forced = new ForcedEdges(observations)
   const { direct, transitive } = constraintsOf(context, level, rule)
   let isDirectMet = direct === undefined
-  for (let before = 0; ; ) {
+  for (let before = 0; ;) {
     context.watch.poll()
     const known = precedenceFrom(observations.count, forced.from, forced.to, forced.length)
     const sequence = topologicalOrder(context.estimatedOrder, base, known)

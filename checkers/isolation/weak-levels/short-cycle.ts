@@ -207,7 +207,7 @@ class CycleSearch {
 
   #linksFrom(start: number): Link[] {
     const links: Link[] = []
-    for (let state = start; ; ) {
+    for (let state = start; ;) {
       const from = state
       const edge = this.#edge[state]!
       const rails: number[] = []

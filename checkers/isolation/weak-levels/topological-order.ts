@@ -33,7 +33,7 @@ export function topologicalOrder(
     if (state[root] !== UNSEEN) continue
     state[root] = OPEN
     stack[0] = root
-    for (let depth = 1; depth > 0; ) {
+    for (let depth = 1; depth > 0;) {
       const node = stack[depth - 1]!
       const before = predecessorAt(first, second, node, cursor[node]!)
       cursor[node]! += 1

@@ -65,7 +65,7 @@ export function reduceToCore<State>(
     const unsuspected = units().filter((unit) => unit.every(({ index }) => !isSuspect.has(index)))
     attempt(withoutOperations(current, unsuspected.flat()))
   }
-  for (let before = -1; before !== current.length && !isSpent(); ) {
+  for (let before = -1; before !== current.length && !isSpent();) {
     before = current.length
     if (isTimed) {
       shortestIllegalPrefix(current, cut, attempt, isSpent)

@@ -32,7 +32,7 @@ export function dropIneffectiveSegments<State>(problem: Problem<State>): readonl
     busyUntil = Math.max(busyUntil, operations[at]!.completed!)
   }
   const kept: Operation[] = []
-  for (let i = 0; i < moments.length; ) {
+  for (let i = 0; i < moments.length;) {
     const { states: here } = moments[i]!
     const last = moments.findLastIndex(({ states: there }) => there === here)
     const next = moments[last + 1]

@@ -154,7 +154,7 @@ const rules: Readonly<Record<SessionGuarantee, (world: Interpretation, compare: 
     const shown: Precedes = (a, b) =>
       reads.some((read) => earlier(read, b) && all.get(read)!.some((each) => each === a))
     const follows = new Map(writes.map((b) => [b, new Set(writes.filter((a) => shown(a, b)))]))
-    for (let grew = true; grew; ) {
+    for (let grew = true; grew;) {
       grew = false
       for (const before of follows.values()) {
         for (const a of [...before].flatMap((each) => [...follows.get(each)!])) {

@@ -85,7 +85,7 @@ function sharedFunctions(
     )
   }
   const shared = new Set<SyntaxNode>()
-  for (let open = uses.filter(isOutsideHandlers); open.length > 0; ) {
+  for (let open = uses.filter(isOutsideHandlers); open.length > 0;) {
     const names = new Set(open.map(({ use }) => use.name))
     const added = new Set(functions.filter((each) => !shared.has(each) && names.has(nameOfFunction(each) ?? '')))
     for (const each of added) shared.add(each)

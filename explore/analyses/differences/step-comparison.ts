@@ -70,7 +70,7 @@ export class StepComparison {
     if (!this.#nodes.every((_, node) => accept(this.#resultOfStart(node)))) return true
 
     // A step waits until the one that made its input has shown which classes the base uses.
-    for (let open = ids, mayWait = true; open.length > 0; ) {
+    for (let open = ids, mayWait = true; open.length > 0;) {
       const [waiting, known]: [number[], number] = [[], this.#values.knownClasses]
       for (const id of open) {
         if (!this.#results.has(id) && isStopped()) return undefined
@@ -83,7 +83,7 @@ export class StepComparison {
     }
 
     // A field is not new if the base's receiver acts on it, so the base must also agree when it gets the message as it sent it.
-    for (let tried = 0; tried < added.size; ) {
+    for (let tried = 0; tried < added.size;) {
       const omitted = new Set(added)
       tried = omitted.size
       for (const id of ids) {

@@ -1,7 +1,7 @@
 /** Compares the derivation of mutants and the comparison of outcomes with brute force, on small random protocols. */
 
-import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { drawValues } from '../../../kernel/draws/index.js'
 import { type AnyProtocol, Choice, isQuiescent, System, Transition, viewOf, vocabulary } from '../../../kernel/index.js'
 import { randomProtocols } from '../../../test/random-protocol.js'
 import { Reference } from '../../../test/reference.js'
@@ -129,7 +129,7 @@ function derive(protocol: AnyProtocol): HandlerMutant[] {
 const smallProtocols = (count: number): AnyProtocol[] => {
   const found: AnyProtocol[] = []
   for (let seed = 0; found.length < count; seed++) {
-    const [protocol] = fc.sample(randomProtocols, { seed, numRuns: 1 })
+    const [protocol] = drawValues(randomProtocols, { seed, count: 1 })
     const system = new System(protocol!)
     const { crash, loss, duplication, partition } = system.cluster.budgets
     if (crash + loss + duplication + partition <= 2 && graphOf(protocol!) !== undefined) found.push(protocol!)

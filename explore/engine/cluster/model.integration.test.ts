@@ -1,5 +1,5 @@
 /** Compares the engine's successors with the kernel's, in order. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type AnyProtocol, System, type SystemOptions } from '../../../kernel/index.js'
 import { catalogue } from '../../../properties/index.js'
@@ -78,8 +78,8 @@ splitCases(configured, oneIn(4), (cases) => {
   })
 })
 
-test('agrees with the kernel on random protocols', () => {
-  fc.assert(
+test('agrees with the kernel on random protocols', async () => {
+  await fc.assert(
     fc.property(randomProtocols, (protocol) => compare(protocol) >= 0),
     { numRuns: tries(15, 60), seed: 3 },
   )

@@ -1,5 +1,5 @@
 /** Compares breadth-first search with a naive enumeration of the same kernel. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type AnyProtocol, System, type SystemOptions } from '../../../kernel/index.js'
 import { twoPhaseCommit } from '../../../models/two-phase-commit/index.js'
@@ -36,7 +36,7 @@ test.each(small)('%s: as many states, successors and levels as a naive enumerati
   expect(counts(explore(protocol, options))).toEqual({ distinct, generated, depth })
 })
 
-test('agrees with a naive enumeration on random protocols', () => {
+test('agrees with a naive enumeration on random protocols', async () => {
   const agrees = (protocol: AnyProtocol) => {
     const naive = reachable(new System(protocol), 2000)
     if (!naive.isComplete) return
@@ -46,7 +46,7 @@ test('agrees with a naive enumeration on random protocols', () => {
       depth: naive.depth,
     })
   }
-  fc.assert(fc.property(randomProtocols, agrees), { numRuns: tries(30, 60), seed: 5 })
+  await fc.assert(fc.property(randomProtocols, agrees), { numRuns: tries(30, 60), seed: 5 })
 })
 
 test('a depth limit checks all states up to that depth, and none beyond', () => {

@@ -1,5 +1,5 @@
 /** Compares depth-first with breadth-first search: the same states under any limit, and valid counterexamples. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type AnyProtocol, System, type SystemOptions } from '../../../kernel/index.js'
 import { MachineSystem } from '../../../kernel/machine/index.js'
@@ -70,7 +70,7 @@ test('plain machines have the same states in both orders', () => {
   }
 })
 
-test('a depth limit covers the same states, each at its shortest distance', () => {
+test('a depth limit covers the same states, each at its shortest distance', async () => {
   const agrees = (protocol: AnyProtocol, depth: number) => {
     const searches = both(modelOf(protocol), { depth, states: 1_000 })
     const { bfs, deep } = searches
@@ -81,17 +81,20 @@ test('a depth limit covers the same states, each at its shortest distance', () =
     for (let index = 0; index < deep.set.size; index++) reached[distanceOf(deep.set, index)]!++
     expect(reached).toEqual(bfs.levels)
   }
-  fc.assert(fc.property(randomProtocols, fc.integer({ min: 0, max: 12 }), agrees), { numRuns: tries(40, 80), seed: 7 })
+  await fc.assert(fc.property(randomProtocols, fc.integer({ min: 0, max: 12 }), agrees), {
+    numRuns: tries(40, 80),
+    seed: 7,
+  })
 })
 
-test('random protocols have the same states in both orders', () => {
+test('random protocols have the same states in both orders', async () => {
   const agrees = (protocol: AnyProtocol) => {
     const searches = both(modelOf(protocol), { states: 1_000 })
     if (searches.bfs.cut !== undefined) return
     expectSameStates(searches)
     expect(searches.deep.generated).toBe(searches.bfs.generated)
   }
-  fc.assert(fc.property(randomProtocols, agrees), { numRuns: tries(30, 60), seed: 5 })
+  await fc.assert(fc.property(randomProtocols, agrees), { numRuns: tries(30, 60), seed: 5 })
 })
 
 test('ends on a stop request or at the state limit', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { catchModelError } from '../../../kernel/base/catch-model-error.js'
 import { type AnyProtocol, type AnyView, ModelError, type NodeId } from '../../../kernel/index.js'
@@ -47,9 +47,9 @@ describe('counts and verdicts equal those of the explicit search', () => {
     expect(report.distinct).toBeGreaterThan(3)
   })
 
-  test('generated protocols, with saturation suspended and garbage collected all the time', () => {
+  test('generated protocols, with saturation suspended and garbage collected all the time', async () => {
     let compared = 0
-    fc.assert(
+    await fc.assert(
       fc.property(randomProtocols, (protocol) => {
         if (expectSameAsExplicit(protocol, READERS, { quota: 1, memoryLimitBytes: 1 }, 400)) compared++
       }),

@@ -65,7 +65,7 @@ export class ImageComputer {
     const sets = this.#sets
     successors.sort((a, b) => a[0] - b[0] || a[1] - b[1])
     const base = sets.top
-    for (let i = 0; i < successors.length; ) {
+    for (let i = 0; i < successors.length;) {
       const effect = successors[i]![0]
       const inner = sets.top
       while (i < successors.length && successors[i]![0] === effect) {

@@ -48,7 +48,7 @@ export class DecisionTree {
 
   /** Whether the stored result for this step depends on the slot, before or after it. */
   reads(before: State, after: State, event: number, slot: number): boolean {
-    for (let at = this.#root; at >= 0 && (at & 1) === 0; ) {
+    for (let at = this.#root; at >= 0 && (at & 1) === 0;) {
       const read = this.#reads[at >> 1]!
       if (read !== EVENT_READ && slotOfRead(read) === slot) return true
       at = this.#branches.get(at, this.#keyOf(read, before, after, event))

@@ -2,7 +2,7 @@
  * Compares liveness verdicts on random protocols with a naive reference: a graph of serialised kernel states, and a
  * fixed-point computation on it (for weak fairness: Clarke, Grumberg & Peled, "Model Checking", section 6.3).
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { type AnyProtocol, describe as describeChoice, type State, System } from '../../../kernel/index.js'
 import { type AnyProperty, eventuallyAlways, leadsTo } from '../../../properties/index.js'
@@ -64,14 +64,14 @@ function hasFairSuffix(
   const possible = (at: string) => [...vertices.get(at)!.edges.map(([label]) => label), ...vertices.get(at)!.missed]
   const labels = new Set([...pending].flatMap(possible).filter(isFair))
   let left = new Set(pending)
-  for (let before = -1; before !== left.size; ) {
+  for (let before = -1; before !== left.size;) {
     before = left.size
     for (const label of [...labels, null]) {
       const inside = (at: string) => vertices.get(at)!.edges.filter(([, to]) => left.has(to))
       const isGood = (at: string) =>
         label === null ? comesBack(at) : !possible(at).includes(label) || inside(at).some(([taken]) => taken === label)
       const good = new Set([...left].filter(isGood))
-      for (let size = -1; size !== good.size; ) {
+      for (let size = -1; size !== good.size;) {
         size = good.size
         for (const at of left) if (inside(at).some(([, to]) => good.has(to))) good.add(at)
       }
@@ -100,9 +100,9 @@ interface View {
   }
 }
 
-it('leadsTo agrees with the reference on random protocols, and every counterexample is valid', () => {
+it('leadsTo agrees with the reference on random protocols, and every counterexample is valid', async () => {
   const seen = { invalid: 0, valid: 0 }
-  fc.assert(
+  await fc.assert(
     fc.property(randomProtocols, fc.nat(2), fc.nat(2), (protocol: AnyProtocol, first, last) => {
       const system = new System(protocol, { faults })
       const vertices = explored(system)
@@ -135,9 +135,9 @@ it('leadsTo agrees with the reference on random protocols, and every counterexam
   expect(Math.min(seen.invalid, seen.valid)).toBeGreaterThan(5)
 })
 
-it('eventuallyAlways agrees with the reference on random protocols', () => {
+it('eventuallyAlways agrees with the reference on random protocols', async () => {
   const seen = { invalid: 0, valid: 0 }
-  fc.assert(
+  await fc.assert(
     fc.property(randomProtocols, fc.nat(2), fc.boolean(), (protocol: AnyProtocol, n, isMeant) => {
       const system = new System(protocol, { faults })
       const vertices = explored(system)

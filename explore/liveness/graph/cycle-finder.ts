@@ -88,7 +88,7 @@ function pathBack(
   to: number,
 ): GraphStep[] {
   const steps: GraphStep[] = []
-  for (let at = to; at !== from; ) {
+  for (let at = to; at !== from;) {
     const { vertex, step } = before.get(at)!
     steps.unshift(step)
     at = vertex

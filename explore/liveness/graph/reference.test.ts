@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { tries } from '../../../test/thorough.js'
 import { canStutter } from './fair-components.js'
@@ -49,9 +49,9 @@ const sample: fc.Arbitrary<Sample> = fc.integer({ min: 1, max: 7 }).chain((size)
 })
 
 describe('fair lasso detection', () => {
-  it('finds a valid lasso exactly if the reference does', () => {
+  it('finds a valid lasso exactly if the reference does', async () => {
     const seen = { cycles: 0, stays: 0, none: 0 }
-    fc.assert(
+    await fc.assert(
       fc.property(sample, ({ graph, obligation, strengths }) => {
         const product = new ProductGraph(graph, obligation)
         const found = fairLasso(graph, product, strengths)

@@ -40,7 +40,7 @@ export function alwaysDrains(
       kind === STIMULUS.receive && !cluster.repeats ? envelopeOrbit(stimulusOperand(stimulus)) : undefined
     edges.push({ before: localOrbit(before), after: localOrbit(after), consumes, sends: sends.map(envelopeOrbit) })
   }
-  for (let count = Infinity; edges.length > 0 && edges.length < count; ) {
+  for (let count = Infinity; edges.length > 0 && edges.length < count;) {
     count = edges.length
     edges = onLocalCycles(edges, system.locals.size)
     const sent = new Set(edges.flatMap(({ sends }) => sends))

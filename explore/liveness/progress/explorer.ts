@@ -152,7 +152,7 @@ export class ContinuationExplorer {
       return !this.#isMet(emptied) && !this.#hasOutgrown(start, emptied, found.length)
     }
     if (!add(start)) return false
-    for (let steps = 0; found.some(({ tried }) => tried < envelopes.length); )
+    for (let steps = 0; found.some(({ tried }) => tried < envelopes.length);)
       for (const entry of found)
         for (; entry.tried < envelopes.length; entry.tried++) {
           if (++steps > stepsMax) return false

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type AnyProtocol, type AnyView, EVENT, kindOf, Run, System } from '../../../kernel/index.js'
 import { eventually, eventuallyAlways, leadsTo } from '../../../properties/index.js'
@@ -14,11 +14,11 @@ import { fairEvents } from './lasso-repair.js'
 const { next, send, setTimer, complete } = toyWords
 const numberAt = (role: string, { nodes }: AnyView): number => (nodes[role]![0] as { n: number }).n
 
-test('finds a lasso only where the exhaustive search finds one, and mostly does there', () => {
+test('finds a lasso only where the exhaustive search finds one, and mostly does there', async () => {
   const faults = { timeout: Infinity, duplication: 0, partition: 0, heal: 0 }
   const options = { fairness: { weak: ['deliver', 'timeout', 'restart'] } }
   const seen = { found: 0, missed: 0, valid: 0 }
-  fc.assert(
+  await fc.assert(
     fc.property(randomProtocols, fc.nat(2), fc.nat(2), (protocol: AnyProtocol, n, kind) => {
       const isGoal = (view: AnyView) => numberAt('right', view) === n
       const property = [

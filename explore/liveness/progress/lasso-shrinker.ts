@@ -43,7 +43,7 @@ function withShorterWalks(found: LassoRun, validator: RunValidator, shouldStop: 
   const random = seedrandom.alea('shrink')
   const allowance = new WideAllowance(found.run.system)
   let best = found
-  for (let steps = 0; steps < Math.min(WALK_STEPS_MAX, WALK_STEPS_PER_STEP * best.run.length) && !shouldStop(); ) {
+  for (let steps = 0; steps < Math.min(WALK_STEPS_MAX, WALK_STEPS_PER_STEP * best.run.length) && !shouldStop();) {
     const { run } = best
     const pending = validator.pendingIn(run.states).flatMap((isPending, position) => (isPending ? position : []))
     const position = pending[Math.floor(random() ** 2 * pending.length)]!

@@ -75,7 +75,7 @@ export class FirstSearch {
     const violated = new Set<string>()
     const resultOf = (end: FirstSearchResult['end']): FirstSearchResult => ({ findings, end, work: shared.work })
     let lemma: { readonly index: number; readonly violation: ViolatingPath; readonly endsAt: number } | undefined
-    for (let reportedAt = 0; shared.work < (lemma?.endsAt ?? workDue(shared, request)); ) {
+    for (let reportedAt = 0; shared.work < (lemma?.endsAt ?? workDue(shared, request));) {
       if (shouldStop()) return resultOf('stopped')
       if (shared.work >= pauseAt && findings.length === 0) return resultOf('paused')
       const { index, take } = shared.nextTurn(lemma?.index)

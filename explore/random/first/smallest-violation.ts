@@ -122,7 +122,7 @@ function followedViolation(run: Run, { system, judge }: ConfigurationSearch, pro
 
 function searchedViolation(search: ConfigurationSearch, property: AnyProperty, work: number): Run | undefined {
   search.restrictTo((each) => each === property)
-  for (const end = search.work + work; search.work < end && !search.hasViolations; ) search.rollOut()
+  for (const end = search.work + work; search.work < end && !search.hasViolations;) search.rollOut()
   const [violation] = search.takeViolations()
   const run = violation && replayPath(search.system, violation.path)
   return run && search.judge.failsAt(run, property) !== undefined ? run : undefined

@@ -1,8 +1,6 @@
 /** Searches for a schedule on which two protocols diverge, by replaying random runs of each on the other. */
 
-// Unlike the default export, a namespace lets a bundler drop what is unused.
-import * as fc from 'fast-check'
-import { withDefaultSettings } from '../../../kernel/base/index.js'
+import { drawValues } from '../../../kernel/draws/index.js'
 import { type AnyProtocol, KernelBug, type Run, System, type SystemOptions } from '../../../kernel/index.js'
 import {
   type Divergence,
@@ -14,7 +12,6 @@ import {
 import { shrinkRun } from '../../../traces/shrink/index.js'
 import { locateRun, type Scheduler } from '../../walks/schedulers/index.js'
 import { Schedules } from '../../walks/schedules.js'
-import { FAST_CHECK_SETTINGS } from './fast-check-settings.js'
 
 export interface DivergeRequest {
   readonly seed: number
@@ -77,15 +74,9 @@ export class DivergenceSampler {
   }
 
   #runs(side: SideName, seed: number, start: number, count: number, depth: number): Run[] {
-    const runs: Run[] = []
     const { scheduler, position } = locateRun(start, this.scheduler)
     const arbitrary = new Schedules(() => this.#pair[side], depth, scheduler)
-    const keep = (run: Run) => void runs.push(run)
-    const details = withDefaultSettings(FAST_CHECK_SETTINGS, () =>
-      fc.check(fc.property(arbitrary, keep), { seed, path: String(position), numRuns: count }),
-    )
-    if (details.failed) throw details.errorInstance
-    return runs
+    return drawValues(arbitrary, { seed, start: position, count })
   }
 
   /** Shrinks a diverging run until it is 1-minimal. The result diverges again when replayed. */

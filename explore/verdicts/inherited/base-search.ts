@@ -38,8 +38,7 @@ import {
 } from './violations.js'
 
 export type BaseAnswer =
-  | { readonly status: 'applies' | 'lapsed' }
-  | { readonly status: 'unknown'; readonly reason: string }
+  { readonly status: 'applies' | 'lapsed' } | { readonly status: 'unknown'; readonly reason: string }
 
 export interface BaseSearchLimits {
   /** The state limit of each complete search. */

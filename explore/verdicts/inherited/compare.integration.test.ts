@@ -83,7 +83,7 @@ test('an anomaly is new exactly if the base lacks it for some choice of the dupl
   const row = (): number[] => [BAD, BAD + 1, BAD + 1].map((limit) => Math.floor(random() * limit))
   const scenarios = ['ab', 'aab', 'abb'].map((letters) => [...letters] as Letter[])
   const statuses = new Set<string>()
-  for (let pairs = 0; pairs < 40; ) {
+  for (let pairs = 0; pairs < 40;) {
     const [base, changed] = [
       { a: row(), b: row() },
       { a: row(), b: row() },

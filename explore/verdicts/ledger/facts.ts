@@ -39,16 +39,7 @@ export interface RunOrigin {
  * - `script`: the run of a script, or its continuation.
  */
 export type RunSource =
-  | 'comparison'
-  | 'saved'
-  | 'stored'
-  | 'first'
-  | 'run'
-  | 'probe'
-  | 'search'
-  | 'guided'
-  | 'script'
-  | 'shard'
+  'comparison' | 'saved' | 'stored' | 'first' | 'run' | 'probe' | 'search' | 'guided' | 'script' | 'shard'
 
 /**
  * A run that some work has found. At first the fact only says how to repeat the run, by `origin.run` or by `path`.

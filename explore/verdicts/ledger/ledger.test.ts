@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { ModelError } from '../../../kernel/index.js'
 import { tries } from '../../../test/thorough.js'
@@ -44,14 +44,14 @@ const RUNS = { numRuns: tries(1_000, 50_000), seed: 1 }
 const verdictAfter = (given: readonly LedgerFact[], kind: Kind) =>
   new Ledger().add(...given).verdict({ name: 'p', kind }, 'holds')
 
-test('a verdict depends on neither the order nor the repetition of the facts', () => {
+test('a verdict depends on neither the order nor the repetition of the facts', async () => {
   const reordered = facts.chain((given) =>
     fc
       .subarray(given)
       .chain((again) => fc.shuffledSubarray([...given, ...again], { minLength: given.length + again.length }))
       .map((other) => [given, other] as const),
   )
-  fc.assert(
+  await fc.assert(
     fc.property(reordered, kind, ([given, other], kind) => {
       expect(verdictAfter(other, kind)).toEqual(verdictAfter(given, kind))
     }),
@@ -113,8 +113,8 @@ test.each<[string, LedgerFact[], string[]]>([
   expect([...new Set(rows.map(({ verdict }) => verdict))].sort()).toEqual(verdicts)
 })
 
-test('several facts of one type, and facts about another property, justify the verdict too', () => {
-  fc.assert(
+test('several facts of one type, and facts about another property, justify the verdict too', async () => {
+  await fc.assert(
     fc.property(facts, kind, (given, kind) => isJustified(verdictAfter(given, kind).verdict, given, kind)),
     RUNS,
   )

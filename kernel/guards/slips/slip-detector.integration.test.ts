@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { Set as ImmutableSet, List } from 'immutable'
 import { expect, test } from 'vitest'
 import { ModelGuards } from '../model-guards.js'
@@ -13,14 +13,14 @@ test.each<[string, (keys: number[][]) => number]>([
   ['an Immutable Set', (keys) => ImmutableSet(keys).size],
   ['a grouping', (keys) => List(keys).groupBy((key) => key).size],
   ['indexOf', (keys) => keys.filter((key, i) => keys.indexOf(key) === i).length],
-])('tuples in %s are refused exactly if two are equal', (_, countDistinct) => {
+])('tuples in %s are refused exactly if two are equal', async (_, countDistinct) => {
   const tuples = fc.array(fc.array(fc.nat(6), { minLength: 2, maxLength: 2 }), { maxLength: 24, size: 'max' })
   const agree = (keys: number[][]): void => {
     const count = () => runGuarded(newScope(), countDistinct, [keys])
     if (new Set(keys.map(String)).size === keys.length) expect(count()).toBe(keys.length)
     else expect(count).toThrow('an array as a key')
   }
-  fc.assert(fc.property(tuples, agree), { numRuns: 40, seed: 1 })
+  await fc.assert(fc.property(tuples, agree), { numRuns: 40, seed: 1 })
 })
 
 test('an Immutable value in a native collection is refused where an equal one would change the result', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { is } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import type { Json } from '../../../kernel/index.js'
@@ -79,8 +79,8 @@ describe.each(Object.entries(stateBased))('%s, state-based', (name, type) => {
     return states
   }
 
-  test('merge is commutative, associative and idempotent', () => {
-    fc.assert(
+  test('merge is commutative, associative and idempotent', async () => {
+    await fc.assert(
       fc.property(happenings(name), (events) => {
         const [a, b, c] = statesAfter(events, () => {})
         const { merge } = type
@@ -92,9 +92,9 @@ describe.each(Object.entries(stateBased))('%s, state-based', (name, type) => {
     )
   })
 
-  test('an update is inflationary, and equals merging its delta', () => {
+  test('an update is inflationary, and equals merging its delta', async () => {
     let looked = 0
-    fc.assert(
+    await fc.assert(
       fc.property(happenings(name), (events) => {
         statesAfter(events, (state, update, at) => {
           looked++
@@ -107,8 +107,8 @@ describe.each(Object.entries(stateBased))('%s, state-based', (name, type) => {
     expect(looked).toBeGreaterThan(100)
   })
 
-  test('the value does not depend on the order of merges', () => {
-    fc.assert(
+  test('the value does not depend on the order of merges', async () => {
+    await fc.assert(
       fc.property(happenings(name), fc.shuffledSubarray([0, 1, 2], { minLength: 3 }), (events, order) => {
         const states = statesAfter(events, () => {})
         const all = states.reduce((one, other) => type.merge(one, other))
@@ -123,9 +123,9 @@ describe.each(Object.entries(operationBased))('%s, operation-based', (name, type
   type Sent = { readonly update: Update; readonly prepared: unknown }
   const happen = (state: unknown, { update, prepared }: Sent) => type.effect(state, update, prepared)
 
-  test('effects of concurrent updates commute', () => {
+  test('effects of concurrent updates commute', async () => {
     let pairs = 0
-    fc.assert(
+    await fc.assert(
       fc.property(
         fc.array(updatesOf[kindOf(name)]!, { maxLength: 8 }),
         updatesOf[kindOf(name)]!,

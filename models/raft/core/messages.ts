@@ -52,8 +52,7 @@ export type From<M> = M & { readonly from: NodeId }
 
 /** A clerk's request, and the response sent once the command is applied. */
 export type ClerkRequest =
-  | { type: 'request'; op: OpId; f: 'read' }
-  | { type: 'request'; op: OpId; f: 'write'; value: number }
+  { type: 'request'; op: OpId; f: 'read' } | { type: 'request'; op: OpId; f: 'write'; value: number }
 export type ClerkResponse = { type: 'response'; op: OpId; value: number | null }
 
 export type Message = RequestVote | Vote | PreVote | PreVoted | AppendEntries | Appended | ClerkRequest | ClerkResponse

@@ -60,7 +60,7 @@ export class AdapterProcess {
   /** Returns false if `isLate` became true while the adapter did not read. An adapter that has ended shows in `read`. */
   write(text: string, isLate: () => boolean): boolean {
     const bytes = Buffer.from(text)
-    for (let offset = 0; offset < bytes.length && this.input._handle !== null; )
+    for (let offset = 0; offset < bytes.length && this.input._handle !== null;)
       try {
         offset += writeSync(this.input._handle.fd, bytes, offset)
       } catch (error) {

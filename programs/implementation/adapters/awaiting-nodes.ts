@@ -63,7 +63,7 @@ class AwaitingNode {
     try {
       this.nowMs = 0
       finish(this.handle(event)).then((given) => (reply ??= given), fail)
-      for (let firings = 0; firings < FIRINGS_MAX; ) {
+      for (let firings = 0; firings < FIRINGS_MAX;) {
         await drain()
         if (reply !== undefined) break
         this.timers = this.timers.filter(({ callback }) => callback).sort((a, b) => a.dueMs - b.dueMs)

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { comparableText, pack, unpack } from './values.js'
 
@@ -16,8 +16,8 @@ const values = fc.anything({
   ],
 })
 
-test('a value arrives as it was sent', () => {
-  fc.assert(
+test('a value arrives as it was sent', async () => {
+  await fc.assert(
     fc.property(values, (value) => void expect(unpack(pack(value))).toStrictEqual(value)),
     { seed: 1, numRuns: 500 },
   )

@@ -95,8 +95,7 @@ export interface TimerFacts {
 
 /** Why some serial runs are missing. */
 export type SerialGap =
-  | { readonly kind: 'states' }
-  | { readonly kind: 'stuck'; readonly operation: WorkloadOperation | undefined }
+  { readonly kind: 'states' } | { readonly kind: 'stuck'; readonly operation: WorkloadOperation | undefined }
 
 const WAITS_MAX = 200
 /** Until then, a wait prefers the timers of programs to ticks and to the timeouts of stores. */
@@ -122,7 +121,7 @@ export class SerialRuns {
     let level: PartialRun[] = [this.begin(this.system.initial, allowance)]
     // Deviations are kept as functions, so that a search that ends early never takes their steps.
     const deviations: (() => PartialRun | undefined)[] = []
-    for (let next = 0; level.length > 0 || next < deviations.length; ) {
+    for (let next = 0; level.length > 0 || next < deviations.length;) {
       const run = level.pop() ?? deviations[next++]!()
       if (run === undefined) continue
       const key = this.keyOf(run)

@@ -1,8 +1,8 @@
 /** Experiments on data: a property of many generated inputs, or of one measured workload. Both are functions of a seed. */
 
-import fc from 'fast-check'
+import type * as fc from 'fast-check'
 import seedrandom from 'seedrandom'
-import { withDefaultSettings } from '../../../kernel/base/index.js'
+import { findDraw } from '../../../kernel/draws/index.js'
 import { withThousands } from './figures.js'
 
 export interface Table {
@@ -39,14 +39,15 @@ export function forAll<T>(
   violation: (input: T) => Exhibit | undefined,
   cases = CASES,
 ): Experiment {
-  const checked = () => fc.property(inputs, (input) => violation(input) === undefined)
-  const shrunk = (seed: number): T[] =>
-    withDefaultSettings(fc, () => fc.check(checked(), { seed, numRuns: cases })).counterexample ?? []
+  const fails = (input: T): boolean => violation(input) !== undefined
+  const shrunk = (seed: number): T[] => {
+    const found = findDraw(inputs, { seed, count: cases }, fails)
+    return found === undefined ? [] : [found.shrink(fails).value]
+  }
   return (seed) => {
     const first = shrunk(seed)
     if (first.length === 0) return { property, holds: true, basis: `${withThousands(cases)} generated cases` }
     const others = Array.from({ length: SHRINK_ATTEMPTS - 1 }, (_, i) => shrunk(seed + i + 1))
-    // fast-check takes an exception for a violation. Calling `violation` again lets it surface as the bug that it is.
     const exhibits = [first, ...others].flat().map((input) => violation(input)!)
     const exhibit = exhibits.reduce((best, each) => (sizeOf(each) < sizeOf(best) ? each : best))
     return { property, holds: false, basis: 'a generated case, shrunk', exhibit }

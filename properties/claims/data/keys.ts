@@ -1,5 +1,5 @@
 /** Keys as real tables have them: null, empty, repeated, in another letter case, with stray blanks. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import type { Experiment } from './experiment.js'
 
 export type RowKey = string | null

@@ -5,7 +5,7 @@
  * at the end. It may spill after any row.
  * Assumed: the disk returns what was written, and integer sums do not overflow.
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Experiment, forAll } from './experiment.js'
 import { groupBy } from './figures.js'
 import { keyText, messyKeys, type RowKey, tablesOf } from './keys.js'

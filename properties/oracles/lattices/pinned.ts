@@ -27,8 +27,7 @@ export interface Pinned<Level extends string> {
  * `null` to check them without an expectation.
  */
 export type Pins<Level extends string, Config = never> =
-  | Readonly<Record<string, Pinned<Level>>>
-  | ((config: Config) => Pinned<Level> | null | undefined)
+  Readonly<Record<string, Pinned<Level>>> | ((config: Config) => Pinned<Level> | null | undefined)
 
 /** Returns the `only` and `refuted` options of each level. */
 export function expectations<Level extends string, View>(

@@ -1,6 +1,7 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { Judge, Schedules } from '../../../explore/index.js'
+import { drawValues } from '../../../kernel/draws/index.js'
 import { type Run, System } from '../../../kernel/index.js'
 import { accepted, configurations } from '../../../test/configurations.js'
 import { isThorough } from '../../../test/thorough.js'
@@ -53,13 +54,13 @@ describe.each(declared.map((suite) => [suite.protocol.name, suite] as const))('%
     }
   })
 
-  it('evaluates its properties without an exception in any valid configuration', () => {
-    fc.assert(
+  it('evaluates its properties without an exception in any valid configuration', async () => {
+    await fc.assert(
       fc.property(configurations(protocol), fc.nat(), (config, seed) => {
         const system = new System(protocol, { config: accepted(protocol, config) })
         const judge = new Judge(system)
         const judged = propertiesFor(suite, config).filter((property) => !isLiveness(property))
-        for (const run of fc.sample(new Schedules(() => system, DEPTH), { seed, numRuns: RUNS }))
+        for (const run of drawValues(new Schedules(() => system, DEPTH), { seed, count: RUNS }))
           for (const property of judged) expect(thrown(judge, run, property), property.name).toBeUndefined()
       }),
       { seed: 1, numRuns: CONFIGURATIONS },

@@ -1,5 +1,5 @@
 /** A counterexample may move to a simpler setting: whatever is expected to hold must hold there as well. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { Judge, Schedules } from '../../../explore/index.js'
 import { canonicalText, System, type SystemOptions, toJson } from '../../../kernel/index.js'
@@ -64,7 +64,7 @@ describe('simplified configurations', () => {
     expect(new Set(cases.map(({ suite }) => suite.protocol.name)).size).toBe(catalogue.length)
   })
 
-  it.each(cases)('$title: the properties that are expected to hold are valid', ({ suite, name, options }) => {
+  it.each(cases)('$title: the properties that are expected to hold are valid', async ({ suite, name, options }) => {
     const { budgets } = new System(suite.protocol, { config: name }).cluster
     const system = new System(suite.protocol, { ...options, faults: budgets })
     const judge = new Judge(system)
@@ -73,7 +73,7 @@ describe('simplified configurations', () => {
     const look = (run: Parameters<Judge['failsAt']>[0]) => {
       for (const property of expected) if (judge.failsAt(run, property) !== undefined) violated.add(property.name)
     }
-    fc.assert(fc.property(new Schedules(() => system, 100), look), { seed: 1, numRuns: RUNS })
+    await fc.assert(fc.property(new Schedules(() => system, 100), look), { seed: 1, numRuns: RUNS })
     expect([...violated]).toEqual([])
   })
 })

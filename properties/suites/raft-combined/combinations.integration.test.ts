@@ -1,7 +1,8 @@
 /** The features must work in every combination: no property that is expected to hold may be violated. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { Sampler } from '../../../explore/index.js'
+import { drawValues } from '../../../kernel/draws/index.js'
 import { raftCombined } from '../../../models/raft-combined/index.js'
 import { tries } from '../../../test/thorough.js'
 import { expectationIn, propertiesFor } from '../../kinds/suite.js'
@@ -71,11 +72,7 @@ const combinations = fc
 
 test('random combinations of features raise no false alarm', () => {
   const reached = new Set<string>()
-  const sampled = fc.sample(combinations, {
-    seed: 1,
-    numRuns: COMBINATIONS,
-    unbiased: true,
-  })
+  const sampled = drawValues(fc.noBias(combinations), { seed: 1, count: COMBINATIONS })
   for (const config of sampled) {
     const properties = propertiesFor(suite, config).filter(
       (property) => expectationIn(suite, property, config).type === 'holds',

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import type { HistoryEvent } from '../../../checkers/history/index.js'
 import { linearizable, register } from '../../../checkers/index.js'
@@ -49,12 +49,12 @@ function precedences(events: readonly HistoryEvent[]): string[] {
     .sort()
 }
 
-test('a history rebuilt from the tester’s state has the original operations and real-time order', () => {
+test('a history rebuilt from the tester’s state has the original operations and real-time order', async () => {
   const agrees = (order: readonly number[]) => {
     const { events, threads } = happened(order, 3)
     expect(precedences(historyOfThreads(threads))).toEqual(precedences(events))
   }
-  fc.assert(fc.property(fc.array(fc.nat(2), { maxLength: 14 }), agrees), { numRuns: 500, seed: 1 })
+  await fc.assert(fc.property(fc.array(fc.nat(2), { maxLength: 14 }), agrees), { numRuns: 500, seed: 1 })
 })
 
 test('rejects a state in which two operations each began after the other ended', () => {
@@ -81,7 +81,7 @@ function kept(steps: readonly (readonly [client: number, value: string])[], clie
   }, begun)
 }
 
-test('a tester’s state is atomic exactly when its history is linearizable', () => {
+test('a tester’s state is atomic exactly when its history is linearizable', async () => {
   const checker = linearizable(register({ initial: UNWRITTEN }))
   const verdicts = { valid: 0, invalid: 0 }
   const agrees = (steps: (readonly [number, string])[], clients: number) => {
@@ -95,7 +95,7 @@ test('a tester’s state is atomic exactly when its history is linearizable', ()
   }
   // Mostly written values, and occasionally the initial value or one that is never written.
   const step = fc.tuple(fc.nat(3), fc.constantFrom('A', 'A', 'B', 'B', 'C', 'D', UNWRITTEN, 'Z'))
-  fc.assert(fc.property(fc.array(step, { maxLength: 20 }), fc.integer({ min: 1, max: 4 }), agrees), {
+  await fc.assert(fc.property(fc.array(step, { maxLength: 20 }), fc.integer({ min: 1, max: 4 }), agrees), {
     numRuns: 3_000,
     seed: 4,
   })

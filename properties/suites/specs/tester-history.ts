@@ -68,7 +68,7 @@ export function isAtomic(tester: TesterState, initial: string): boolean {
     }
   }
   // Topological sort: repeatedly remove a group with no remaining predecessor.
-  for (let left = (1 << (count + 1)) - 1; left !== 0; ) {
+  for (let left = (1 << (count + 1)) - 1; left !== 0;) {
     const first = behind.findIndex((groups, group) => (left & (1 << group)) !== 0 && (groups & left) === 0)
     if (first < 0) return false
     left &= ~(1 << first)

@@ -83,7 +83,7 @@ export const deepenLiveness: CheckPhase = {
   async run(state) {
     const { target, ledger, round, inputs } = state
     const { max } = round.livenessStates
-    for (let limit = 0; limit < max && !state.isRoundNeedless && inputs.stop.reason() === undefined; ) {
+    for (let limit = 0; limit < max && !state.isRoundNeedless && inputs.stop.reason() === undefined;) {
       const open = (target.notSampled ?? []).filter((property) => {
         const { verdict, cause } = ledger.verdict(property, null)
         const { searched } = ledger.about(property.name)

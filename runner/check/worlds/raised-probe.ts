@@ -70,7 +70,7 @@ export class RaisedProbe {
     }
     let failing = Math.max(...raisedNames().map((name) => found.target.raised!.bounds[name]! - declared[name]!))
     for (const name of raisedNames().length > 1 ? raisedNames() : []) if (await failsWith([name], failing)) break
-    for (let passing = 0; passing + 1 < failing; ) {
+    for (let passing = 0; passing + 1 < failing;) {
       const middle = Math.floor((passing + failing) / 2)
       if (await failsWith(raisedNames(), middle)) failing = middle
       else passing = middle

@@ -24,7 +24,7 @@ export function withSourceMap(code: string, map: string, file: string): string {
 /** The result ends with a source map, which continues the one that `code` ends with. */
 export function transformCode(code: string, file: string, options: TransformOptions): string {
   const all: TransformOptions = {
-    target: 'node20.19',
+    target: 'node26',
     sourcefile: file,
     sourcemap: 'external',
     sourcesContent: false,

@@ -3,8 +3,16 @@
  * `fast-check` that does not resolve falls back to Faultline's own copy.
  */
 import { readFileSync } from 'node:fs'
+import type {
+  LoadFnOutput,
+  LoadHookContext,
+  RegisterHooksOptions,
+  ResolveFnOutput,
+  ResolveHookContext,
+} from 'node:module'
 import { dirname, isAbsolute } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
+import { ownImage } from '../../platform/image/index.js'
 import { PACKAGE } from '../../platform/package-paths.js'
 import { isNativeScript, moduleFacade, toCommonJs } from './commonjs.js'
 import { transformCode } from './esbuild.js'
@@ -13,47 +21,13 @@ import { isCompiled, ModuleGraph, packageTypeOf } from './module-graph.js'
 import { isProjectFile, TYPESCRIPT_FILE } from './paths.js'
 import { PROVIDED_PACKAGES, resolveLocal } from './resolve.js'
 
-interface Resolved {
-  readonly url: string
-  readonly shortCircuit?: boolean
-}
-interface Loaded {
-  readonly format: string
-  readonly source: string
-  readonly shortCircuit: boolean
-}
-interface Context {
-  readonly parentURL?: string
-  readonly conditions?: Iterable<string>
-  readonly importAttributes?: { readonly type?: string }
-}
-type Next<R> = (specifier: string, context?: object) => R
+type Context = Partial<ResolveHookContext>
 
 export const threadGraph = new ModuleGraph(true)
 
-let isForImage = false
-
-/** The hooks for `module.register`, which run in a thread of their own. `hasImage` describes the thread that they serve. */
-export function initialize(hasImage: boolean): void {
-  isForImage = hasImage
-}
-
-export async function resolve(specifier: string, context: Context, next: Next<Promise<Resolved>>): Promise<Resolved> {
-  const local = resolveSource(specifier, context)
-  if (local !== undefined) return local
-  const { parentURL } = context
-  const found = next(specifier, context).catch((error: unknown) =>
-    next(...fallback(specifier, context, parentURL, error)),
-  )
-  return narrowed(await found, specifier, parentURL)
-}
-
-export const load = async (url: string, context: Context, next: Next<Promise<Loaded>>): Promise<Loaded> =>
-  loadSource(url, context) ?? next(url, context)
-
-/** The hooks for `module.registerHooks`, which run in the same thread and also see `require`. */
-export const synchronousHooks = {
-  resolve(specifier: string, context: Context, next: Next<Resolved>): Resolved {
+/** The hooks for `module.registerHooks`. They also see `require`. */
+export const moduleHooks: RegisterHooksOptions = {
+  resolve(specifier, context, next) {
     if (!isImport(context)) return next(specifier, context)
     const { parentURL } = context
     try {
@@ -62,8 +36,7 @@ export const synchronousHooks = {
       return narrowed(next(...fallback(specifier, context, parentURL, error)), specifier, parentURL)
     }
   },
-  load: (url: string, context: Context, next: Next<Loaded>): Loaded =>
-    (isImport(context) ? loadSource(url, context) : loadForDeno(url)) ?? next(url, context),
+  load: (url, context, next) => (isImport(context) ? loadSource(url, context) : loadForDeno(url)) ?? next(url, context),
 }
 
 const isImport = ({ conditions = [] }: Context): boolean => [...conditions].includes('import')
@@ -71,7 +44,7 @@ const isImport = ({ conditions = [] }: Context): boolean => [...conditions].incl
 const pathOf = (url: string | undefined): string | undefined =>
   url?.startsWith('file:') ? fileURLToPath(url) : undefined
 
-function resolveSource(specifier: string, { parentURL }: Context): Resolved | undefined {
+function resolveSource(specifier: string, { parentURL }: Context): ResolveFnOutput | undefined {
   const importer = pathOf(parentURL)
   const file = importer && resolveLocal(pathOf(specifier) ?? specifier, importer)
   const query = specifier.startsWith('file:') ? new URL(specifier).search : ''
@@ -79,10 +52,11 @@ function resolveSource(specifier: string, { parentURL }: Context): Resolved | un
 }
 
 /** Spares a file that imports `faultline/properties` the loading of every model, unless it asks for the catalogue. */
-function narrowed(found: Resolved, specifier: string, parentURL: string | undefined): Resolved {
+function narrowed(found: ResolveFnOutput, specifier: string, parentURL: string | undefined): ResolveFnOutput {
   const importer = pathOf(parentURL)
-  if (!isForImage || pathOf(found.url) !== PROPERTIES_ENTRY || !TYPESCRIPT_FILE.test(importer ?? '')) return found
-  const fits = fitsNarrowFacade(importer!, threadGraph, (from) => from === specifier)
+  if (ownImage === undefined || pathOf(found.url) !== PROPERTIES_ENTRY || !TYPESCRIPT_FILE.test(importer ?? ''))
+    return found
+  const fits = fitsNarrowFacade(importer!, threadGraph, specifier)
   return fits ? { ...found, url: pathToFileURL(NARROW_FACADE).href } : found
 }
 
@@ -102,7 +76,7 @@ function fallback(
   return [pathToFileURL(file).href, context]
 }
 
-function loadSource(url: string, { importAttributes }: Context): Loaded | undefined {
+function loadSource(url: string, { importAttributes }: LoadHookContext): LoadFnOutput | undefined {
   if ('deno' in process.versions && importAttributes?.type === 'json') return loadForDeno(url)
   const file = pathOf(url)
   const source = file === undefined ? undefined : moduleSource(file, importAttributes?.type)
@@ -110,7 +84,7 @@ function loadSource(url: string, { importAttributes }: Context): Loaded | undefi
 }
 
 /** Once there is a hook, Deno's `require` ignores the extensions, and runs whatever the hook returns as JavaScript. */
-function loadForDeno(url: string): Loaded | undefined {
+function loadForDeno(url: string): LoadFnOutput | undefined {
   const file = 'deno' in process.versions ? pathOf(url) : undefined
   if (file?.endsWith('.json')) return { format: 'json', source: readFileSync(file, 'utf8'), shortCircuit: true }
   if (file === undefined || !isCompiled(file) || isNativeScript(file, threadGraph)) return undefined
@@ -118,7 +92,7 @@ function loadForDeno(url: string): Loaded | undefined {
 }
 
 function moduleSource(file: string, type: string | undefined): string | undefined {
-  const facade = isForImage ? imageFacade(file) : undefined
+  const facade = ownImage && imageFacade(file)
   if (facade !== undefined) return facade
   const isNativeJson = type === 'json' && !isProjectFile(file)
   if (file.endsWith('.json')) return isNativeJson ? undefined : jsonModule(file)

@@ -12,13 +12,13 @@ const BUILD_FOLDER = fileURLToPath(OWN_FOLDER)
 export const PROPERTIES_ENTRY = join(BUILD_FOLDER, 'properties', 'index.js')
 export const NARROW_FACADE = join(BUILD_FOLDER, 'properties', 'narrow.facade.js')
 
-/** Whether `NARROW_FACADE` has all that the file imports from the specifiers that `isEntry` accepts. */
-export function fitsNarrowFacade(file: string, graph: ModuleGraph, isEntry: (specifier: string) => boolean): boolean {
+/** Whether `NARROW_FACADE` has all that the file imports from `specifier`. */
+export function fitsNarrowFacade(file: string, graph: ModuleGraph, specifier: string): boolean {
   const { code, imports, namespaces } = graph.compiled(file)
   const exported: readonly string[] = readFileSync(NARROW_FACADE, 'utf8').match(/(?<= as )\w+/g) ?? []
   // A dynamic import may read any name.
-  if (/\bimport\s*\(/.test(code) || namespaces.some(isEntry)) return false
-  return imports.every(({ from, name }) => exported.includes(name) || !isEntry(from))
+  if (/\bimport\s*\(/.test(code) || namespaces.includes(specifier)) return false
+  return imports.every(({ from, name }) => exported.includes(name) || from !== specifier)
 }
 
 /** Returns the key in `Image.modules` if `file` is a public entry point of this build. */

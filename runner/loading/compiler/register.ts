@@ -8,25 +8,12 @@ import { rememberSecretsInImports } from '../../../kernel/user-code/source/index
 import { UPGRADE_IMMUTABLE } from '../../../kernel/value/index.js'
 import { findInAncestors } from '../../platform/file-status.js'
 import { IMAGE_KEY, ownImage } from '../../platform/image/index.js'
-import { programUrl } from '../../platform/package-paths.js'
 import { registerBunPlugin } from './bun.js'
 import { installRequireHooks, type ModuleExports, requireEntry } from './commonjs.js'
-import { initialize, synchronousHooks, threadGraph } from './hooks.js'
+import { moduleHooks, threadGraph } from './hooks.js'
 import { isCompiled } from './module-graph.js'
 import { readJsonObject } from './paths.js'
 import { resolveLocal } from './resolve.js'
-import { evaluateModules, simpleModelFiles } from './without-hooks.js'
-
-/** By major version, the first release whose `registerHooks` works together with CommonJS and with other hooks. */
-const SYNCHRONOUS_HOOKS_SINCE: Readonly<Record<number, number>> = { 22: 22_003, 24: 11_001, 25: 1_000 }
-
-function hasSynchronousHooks(): boolean {
-  const [major = 0, minor = 0, patch = 0] = process.versions.node.split('.').map(Number)
-  if (!('registerHooks' in Module)) return false
-  return (
-    major >= 26 || 'deno' in process.versions || minor * 1000 + patch >= (SYNCHRONOUS_HOOKS_SINCE[major] ?? Infinity)
-  )
-}
 
 let lacksImportHooks = false
 /** Jest loads the modules of a test itself, with its own transforms, and refuses hooks. */
@@ -43,13 +30,8 @@ export function registerLoader(): void {
 function registerImportHooks(): void {
   if (!lacksImportHooks) return
   lacksImportHooks = false
-  const hasImage = ownImage !== undefined
   try {
-    // Node 26 warns about `register`.
-    if (hasSynchronousHooks()) {
-      initialize(hasImage)
-      ;(Module as unknown as { registerHooks(hooks: object): void }).registerHooks(synchronousHooks)
-    } else Module.register(programUrl('runner/loading/compiler/hooks'), { data: hasImage })
+    Module.registerHooks(moduleHooks)
   } catch (error) {
     isLoadedByJest = /\bJest\b/.test(String(error))
     if (!isLoadedByJest) throw error
@@ -60,10 +42,7 @@ export async function importSource(path: string): Promise<ModuleExports> {
   const file = realpathSync(path)
   rememberSecretsInImports(file, { resolveImport: resolveLocal })
   if (/(from|require\()\s*['"]immutable['"]/.test(readFileSync(file, 'utf8'))) expectSupportedImmutable(file)
-  const simple = simpleModelFiles(file, threadGraph)
-  if (simple !== undefined && !threadGraph.isModule(file)) return requireEntry(file)
-  const isEvaluated = simple !== undefined && (await evaluateModules(simple, threadGraph))
-  if (!isEvaluated) registerImportHooks()
+  registerImportHooks()
   // Deno skips the hooks for an import from a package that declares `"type": "commonjs"`.
   if ('deno' in process.versions && isCompiled(file) && !threadGraph.isModule(file)) {
     // Its `require` loads an ES module only after an import has.

@@ -27,8 +27,6 @@ export interface ModuleSyntax {
   readonly assignsExports: boolean
   /** The specifiers of its import and export statements. */
   readonly requests: readonly string[]
-  /** The string literal of each request. */
-  readonly requestRanges: readonly TextRange[]
   readonly imports: readonly ImportedName[]
   /** The exported names that it declares itself, or the keys of an object that it assigns to `module.exports`. */
   readonly ownExports: readonly string[]
@@ -53,7 +51,7 @@ function parseCode(code: string): Program {
 }
 
 function* descendants(node: AnyNode, entersFunctions = true): Generator<AnyNode> {
-  for (const pending = [node]; pending.length > 0; ) {
+  for (const pending = [node]; pending.length > 0;) {
     const next = pending.pop()!
     yield next
     if (!entersFunctions && next.type.includes('Function')) continue
@@ -172,9 +170,6 @@ function readStatements({ body }: Program) {
       }
     }
   }
-  const requestRanges = body.flatMap((statement) =>
-    'source' in statement && statement.source ? [{ start: statement.source.start, end: statement.source.end }] : [],
-  )
   const namespaces = body.flatMap((statement) =>
     statement.type === 'ExportAllDeclaration' ||
     (statement.type === 'ImportDeclaration' &&
@@ -182,7 +177,7 @@ function readStatements({ body }: Program) {
       ? String(statement.source.value)
       : [],
   )
-  return { requests, requestRanges, namespaces, starExports, ownExports, imports, exportedVariables }
+  return { requests, namespaces, starExports, ownExports, imports, exportedVariables }
 }
 
 /** Whether a subclass declares a field that it never assigns, which resets what the base class assigned. */

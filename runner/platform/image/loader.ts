@@ -5,7 +5,6 @@ import { cachedDataVersionTag } from 'node:v8'
 import { Script } from 'node:vm'
 import { cacheFolder, readCacheFile, writeCacheFile } from '../cache-folder.js'
 import type { Image } from './index.js'
-import { delayOptimisation } from './warm-up.js'
 
 interface CacheHeader {
   /** V8 compares only the length of the source, so this must identify it. */
@@ -20,7 +19,6 @@ interface CodeCache extends CacheHeader {
 
 /** Evaluates the image at `url`, whose content has the given digest, and returns its modules. */
 export function loadImage(url: URL, digest: string, program: string): Image {
-  if (program === 'cli/main' && process.argv[2] === 'check') delayOptimisation(() => image.saveCode('long check'))
   const folder = cacheFolder()
   const name = cacheNameOf(url, program)
   const cache = folder === undefined ? undefined : decodeCache(readCacheFile(folder, name), digest)

@@ -1,13 +1,13 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { checkPlan } from '../../check/plan.js'
 import { plannedTargets } from '../../check/planned-targets.js'
 import { partsOfShard, rangeOfShard } from './assignment.js'
 
-test('the ranges of all shards are consecutive whole units that cover every run, and start with the lead', () => {
+test('the ranges of all shards are consecutive whole units that cover every run, and start with the lead', async () => {
   const weights = fc.array(fc.double({ min: 0.01, max: 1e6, noNaN: true }), { minLength: 1, maxLength: 20 })
   const sizes = [fc.integer({ min: 1, max: 1e9 }), fc.constantFrom(1, 500)] as const
-  fc.assert(
+  await fc.assert(
     fc.property(...sizes, weights, fc.nat(), (total, unit, shares, any) => {
       const lead = any % shares.length
       const ranges = shares.map((_, i) => rangeOfShard(total, unit, shares, lead, (lead + i) % shares.length))

@@ -40,10 +40,10 @@ export function findSpark({ conf = [], master }: SparkFlags, env: ProcessVariabl
     throw new UsageError('expected --master to be local[N], yarn, or a URL such as spark://host:7077')
   if (process.platform === 'win32') throw new UsageError('expected Linux or macOS for Spark, got Windows: use WSL')
   const submit = findInHome('spark-submit', 'SPARK_HOME', env, 'install Spark with pip install pyspark')
-  findInHome('java', 'JAVA_HOME', env, 'Spark needs Java 17 or later; install it')
+  findInHome('java', 'JAVA_HOME', env, 'Spark needs Java 25 or later; install it')
   const python = env.PYSPARK_DRIVER_PYTHON || env.PYSPARK_PYTHON || 'python3'
   if (findProgram(python, env) === undefined && !conf.some((setting) => /^spark\.pyspark\.[\w.]*python=/.test(setting)))
-    throw new UsageError(`expected ${python}, got none: install Python 3.11 or later, or name it in PYSPARK_PYTHON`)
+    throw new UsageError(`expected ${python}, got none: install Python 3.15 or later, or name it in PYSPARK_PYTHON`)
   return submit
 }
 

@@ -1,5 +1,5 @@
 /** Monotonicity of audit verdicts, and the soundness of the shortcuts in Kafka's searches. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { searchOf } from '../../../explore/exhaustive/index.js'
 import { shippedSuite } from '../../../runner/loading/index.js'
@@ -33,7 +33,7 @@ test('a violation within a budget is a violation within every larger one, wherev
   )
   const budgets = (limit: fc.Arbitrary<number>) => fc.record({ crash: limit, restart: limit, unsynced: limit })
   let violations = 0
-  const isMonotonic = fc.asyncProperty(
+  const isMonotonic = fc.property(
     questions,
     budgets(fc.constantFrom(0, 1, 1, 2, 2)),
     budgets(fc.nat(1)),

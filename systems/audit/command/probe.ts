@@ -1,6 +1,5 @@
 /** Searches one audit question within one set of fault budgets: breadth first, symbolically, with random runs and with guided search. */
 
-import fc from 'fast-check'
 import {
   coveredSteps,
   type SearchReport,
@@ -18,8 +17,8 @@ import {
   runPhasesOrThrow,
   undecidedFacts,
 } from '../../../explore/verdicts/ledger/index.js'
-import { withDefaultSettings } from '../../../kernel/base/index.js'
 import { isHistoryProperty } from '../../../kernel/base/property-kinds/index.js'
+import { findDraw } from '../../../kernel/draws/index.js'
 import {
   type AnyProtocol,
   type Budgets,
@@ -172,20 +171,19 @@ export class BudgetProbe implements PhaseContext {
 
   #sample(judge: Judge): void {
     const [property, { shouldStop, ledger }] = [this.#property, this]
-    const passes = (run: Run): boolean => {
-      if (judge.failsAt(run, property) !== undefined) return false
+    const fails = (run: Run): boolean => {
+      if (judge.failsAt(run, property) !== undefined) return true
       const result = isHistoryProperty(property) ? judge.verdict(property.checker, run.last) : undefined
       if (result?.verdict === 'unknown') ledger.add(...undecidedFacts(property, result.reason))
-      return true
+      return false
     }
     const schedules = new Schedules(() => judge.system, DEPTH_DEFAULT)
-    const parameters = { seed: SEED, numRuns: RANDOM_RUNS, endOnFailure: true }
-    const details = withDefaultSettings(fc, () => fc.check(fc.property(schedules, passes), parameters))
-    this.#work = { ...this.#work, randomRuns: details.numRuns }
-    if (details.counterexample === null) return
-    const run = details.numRuns - 1
+    const found = findDraw(schedules, { seed: SEED, count: RANDOM_RUNS }, fails)
+    this.#work = { ...this.#work, randomRuns: found === undefined ? RANDOM_RUNS : found.index + 1 }
+    if (found === undefined) return
+    const run = found.index
     const options = { seed: SEED, run, modelFile: null, shouldStop }
-    const trace = buildCounterexample(details.counterexample[0], property, judge, options)
+    const trace = buildCounterexample(found.value, property, judge, options)
     ledger.add({ type: 'witness', property: property.name, source: 'run', verdict: 'invalid', origin: { run }, trace })
   }
 

@@ -1,6 +1,7 @@
 /** The protocols of `npm start` behave as their suites declare at other sizes, and with clients at any node. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { drawValues } from '../../../kernel/draws/index.js'
 import { idsOf } from '../../../models/shared/requests.js'
 import type { CheckOutput } from '../../../runner/check/result.js'
 import { splitCases } from '../../long-cases.js'
@@ -54,7 +55,7 @@ splitCases(
   ([protocol]) => protocol === 'idempotent-sink',
   (cases) => {
     test.each(cases)('%s has no usage error and no unexpected violation', async (protocol, configs) => {
-      for (const config of fc.sample(configs, { seed: 1, numRuns: tries(5, 40) })) {
+      for (const config of drawValues(configs, { seed: 1, count: tries(5, 40) })) {
         const given = JSON.stringify(config)
         const flags = ['--config', given, '--runs', '200', '--json', '--no-database']
         const { code, stdout, stderr } = await quickly(['check', protocol, ...flags])

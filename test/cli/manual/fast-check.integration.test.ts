@@ -2,7 +2,6 @@
 import { readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { provideNewerNode } from '../../package/newer-node.js'
 import { install } from '../../package/npm.js'
 import { applyHunk } from '../../tour/pages.js'
 import { blocks, createProject, REPOSITORY, writeExamples } from '../docs-project.js'
@@ -14,7 +13,7 @@ const SCENARIOS = 'docs/guide/searching-further.md'
 const COUNTER = blocks('docs/guide/running-checks.md', 'ts')[0]!
 
 /** Faultline's own dependency, from which the pages have their output. A seed gives other values in another version. */
-const OWN_VERSION = 4
+const OWN_VERSION = 5
 
 test('no other page imports fast-check, and none uses the default export, which version 5 lacks', () => {
   const pages = readdirSync(join(REPOSITORY, 'docs'), { recursive: true, encoding: 'utf8' })
@@ -27,29 +26,28 @@ test('no other page imports fast-check, and none uses the default export, which 
   expect(new Set(importing.flatMap(importsOf))).toEqual(new Set(["import * as fc from 'fast-check'"]))
 })
 
-/** Replaces the project's fast-check, and returns a Node that can run it. */
-async function installVersion(version: number, cwd: string): Promise<string> {
+/** Replaces the project's fast-check. */
+async function installVersion(version: number, cwd: string): Promise<void> {
   const home = folder()
   writeFileSync(join(home, 'package.json'), '{"private":true}')
   await install(home, `fast-check@${version}`)
   rmSync(join(cwd, 'node_modules/fast-check'))
   symlinkSync(join(home, 'node_modules/fast-check'), join(cwd, 'node_modules/fast-check'))
-  return join(await provideNewerNode(join(folder(), 'node')), 'node')
 }
 
-test.each([OWN_VERSION, 5])(
+test.each([4, OWN_VERSION])(
   'with fast-check %i, the examples pass and fail as their pages say',
   { tags: ['long'], timeout: 3 * LONG.testMs },
   async (version) => {
     const cwd = createProject(SCHEDULES)
     for (const page of [HISTORIES, SCENARIOS]) writeExamples(page, cwd)
     writeFileSync(join(cwd, 'counter.ts'), COUNTER)
-    const executable = version === OWN_VERSION ? process.execPath : await installVersion(version, cwd)
+    if (version !== OWN_VERSION) await installVersion(version, cwd)
     const installed = JSON.parse(readFileSync(join(cwd, 'node_modules/fast-check/package.json'), 'utf8'))
     expect(installed.version).toMatch(new RegExp(`^${version}\\.`))
 
     async function node(...args: string[]) {
-      const { code, stdout, stderr } = await run(executable, args, { cwd, env: { NO_COLOR: '1' }, ...LONG })
+      const { code, stdout, stderr } = await run(process.execPath, args, { cwd, env: { NO_COLOR: '1' }, ...LONG })
       return { code, printed: stdout + stderr }
     }
     const vitest = (...names: string[]) =>

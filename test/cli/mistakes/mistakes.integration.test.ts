@@ -96,6 +96,7 @@ describe.each(['check', 'exhaust'])('%s', (command) => {
     ['random()', protocolWith({ top: 'const { random } = Math', step: 'try { random() } catch {}' })],
     ['new Date()', protocolWith({ holds: 'desk.tickets < new Date().getTime()' })],
     ['Date.now', protocolWith({ more: "sometimes('late', () => Date.now() > 0)" })],
+    ['Temporal.Now.instant', protocolWith({ step: 'Temporal.Now.instant()' })],
     ['performance.now', protocolWith({ step: 'performance.now()' })],
     ['randomUUID', protocolWith({ top: "import { randomUUID } from 'node:crypto'", step: 'randomUUID()' })],
     ['setTimeout', protocolWith({ step: 'setTimeout(() => {})' })],

@@ -159,8 +159,7 @@ describe('an invariant is refused', () => {
     ],
   ])('%s', (body, fix) => expectRefusal(protocolWith(invariant(body)), body, fix))
 
-  // Node 20 has no Map.groupBy.
-  test.runIf('groupBy' in Map)('Map.groupBy', () => {
+  test('Map.groupBy', () => {
     const body = 'Map.groupBy(bank.rows, (row) => [row.order]).size === bank.charges'
     return expectRefusal(protocolWith(invariant(body)), body, 'an array as a key')
   })

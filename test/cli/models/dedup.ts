@@ -1,5 +1,5 @@
 /** A store that deduplicates within a window. Its only named configuration is too small to overflow the window. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { always, suite, type ViewOf, vocabulary } from 'faultline'
 import { List, Record } from 'immutable'
 

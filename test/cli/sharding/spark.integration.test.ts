@@ -16,7 +16,7 @@ function fakeSpark(script: string): Record<string, string> {
 
 test.each([
   ['Spark', { SPARK_HOME: '', PATH: '' }, '', /expected spark-submit on PATH.*pip install pyspark/],
-  ['Java', { JAVA_HOME: '', PATH: '' }, '', /expected java on PATH.*Java 17/],
+  ['Java', { JAVA_HOME: '', PATH: '' }, '', /expected java on PATH.*Java 25/],
   ['Python', { PYSPARK_PYTHON: 'no-such-python' }, '', /expected no-such-python.*PYSPARK_PYTHON/],
   [
     'the name of a property',

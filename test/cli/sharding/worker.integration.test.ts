@@ -7,12 +7,11 @@ import { createInterface } from 'node:readline'
 import { expect, onTestFinished, test } from 'vitest'
 import { isRunning } from '../../../tools/bench/processes.js'
 import { pollUntil } from '../../servers/process.js'
-import { V8_FLAGS } from '../../v8-flags.js'
 import { REPOSITORY } from '../docs-project.js'
 import { filesIn, folder, quickly } from '../run.js'
 
 function startWorker(cwd = folder()) {
-  const child = spawn(process.execPath, [...V8_FLAGS, join(REPOSITORY, 'dist/cli/main.js'), 'worker'], { cwd })
+  const child = spawn(process.execPath, [join(REPOSITORY, 'dist/cli/main.js'), 'worker'], { cwd })
   onTestFinished(() => void child.kill())
   let stderr = ''
   child.stderr.on('data', (chunk) => {
@@ -21,7 +20,7 @@ function startWorker(cwd = folder()) {
   const lines = createInterface({ input: child.stdout })[Symbol.asyncIterator]()
   const send = async (job: object | string) => {
     child.stdin.write(`${typeof job === 'string' ? job : JSON.stringify(job)}\r\n`)
-    return JSON.parse((await lines.next()).value)
+    return JSON.parse((await lines.next()).value!)
   }
   return { child, cwd, send, stderr: () => stderr }
 }

@@ -2,8 +2,9 @@
  * A yes of the system matrix is about a setting, so it must also hold with other workloads and client placements.
  * @module-tag long
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
+import { drawValues } from '../../../kernel/draws/index.js'
 import { System } from '../../../kernel/index.js'
 import { matrixSystems } from '../../../properties/claims/matrix/index.js'
 import { catalogue } from '../../../properties/index.js'
@@ -64,7 +65,7 @@ for (const system of matrixSystems) {
       const nodes = new System(protocol, { config: settings }).cluster.nodes.map(({ id }) => id)
       const generated = workloads(operations, nodes, cell.hasOneWriter ?? false)
       let passes = 0
-      for (const clients of fc.sample(generated, { seed: 1, numRuns: tries(8, 40) })) {
+      for (const clients of drawValues(generated, { seed: 1, count: tries(8, 40) })) {
         const { code, stdout, stderr } = await quickly([
           ...['check', cell.target, '--property', cell.property],
           ...['--config', JSON.stringify({ ...settings, clients }), '--faults', JSON.stringify(faults)],

@@ -1,5 +1,5 @@
 /** Over generated mixes of targets and outcomes, the exit code and every report of `check` agree. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { assertAsExpected } from '../../../api/vitest-assertions.js'
 import { headingHtml } from '../../../cli/pages/index-page.js'
@@ -185,6 +185,6 @@ test('the exit code, text, JSON, JUnit, page and Vitest agree', async () => {
 
     if (mix.expected && mix.project !== 'broken') expect(await passesInVitest(run)).toBe(code === 0)
   }
-  await fc.assert(fc.asyncProperty(checkMix, agree), { seed: 1, numRuns: tries(400, 10_000) })
+  await fc.assert(fc.property(checkMix, agree), { seed: 1, numRuns: tries(400, 10_000) })
   expect(seen.size).toBe(2 * Object.keys(HEADLINES).length)
 })

@@ -4,11 +4,12 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { drizzle } from 'drizzle-orm/node-postgres'
 import { migrate } from 'drizzle-orm/node-postgres/migrator'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import pg from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { exhaust } from '../../../api/index.js'
 import { suite } from '../../../index.js'
+import { drawValues } from '../../../kernel/draws/index.js'
 import { postgres } from '../../../programs/simulation/index.js'
 import { Backend } from '../../../programs/simulation/servers/postgres/backend.js'
 import { resolveSetup } from '../../../programs/simulation/servers/postgres/setup/resolve.js'
@@ -101,7 +102,7 @@ const drizzleFolder = fc
   .map(([tags, a, b, c]) => ({ 'meta/_journal.json': journal(...tags), '1_a.sql': a, '9_b.sql': b, '10_c.sql': c }))
 
 test("generated folders give the same rows as Drizzle's migrator", { tags: ['long'] }, async () => {
-  for (const files of fc.sample(drizzleFolder, { seed: 1, numRuns: tries(15, 300) })) {
+  for (const files of drawValues(drizzleFolder, { seed: 1, count: tries(15, 300) })) {
     const folder = writeFolder(files)
     expect(await setupResultOf(folder), JSON.stringify(files)).toBe(await drizzleResultOf(folder))
   }

@@ -2,9 +2,10 @@
  * Compares the outcomes of generated pairs of transactions with those of playing every statement order on a plain server.
  * @module-tag long
  */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import pg from 'pg'
 import { afterAll, beforeAll, expect, test } from 'vitest'
+import { drawValues } from '../../../kernel/draws/index.js'
 import { postgres } from '../../../programs/simulation/index.js'
 import { PostgresqlServer } from '../../servers/postgresql.js'
 import { ServerGroup } from '../../servers/process.js'
@@ -37,7 +38,7 @@ const DEADLOCK = [1, 2].map((id) => [
   ...[id, 3 - id].map((each) => `delete from t where id = ${each} returning n`),
   'commit',
 ])
-const pairs = [DEADLOCK, ...fc.sample(fc.tuple(transaction, transaction), { seed: 1, numRuns: tries(6, 200) })]
+const pairs = [DEADLOCK, ...drawValues(fc.tuple(transaction, transaction), { seed: 1, count: tries(6, 200) })]
 
 const group = new ServerGroup()
 let clients: pg.Client[] = []

@@ -8,10 +8,7 @@ import { programPath } from '../sandbox-driver.js'
 
 /** SQL for the simple protocol, SQL and its values for the extended one, a wait for a notification, or the notifications so far. */
 export type ScriptStatement =
-  | string
-  | readonly unknown[]
-  | { readonly notification: true }
-  | { readonly received: true }
+  string | readonly unknown[] | { readonly notification: true } | { readonly received: true }
 export type SqlScripts = readonly (readonly ScriptStatement[])[]
 
 interface ScriptConfig {

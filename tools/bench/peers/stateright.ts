@@ -147,7 +147,7 @@ function fetch(project: string): { readonly folder: string } | { readonly absent
 }
 
 function writeManifest(project: string, target: string): void {
-  const header = '[package]\nname = "faultline-peers"\nversion = "0.0.0"\nedition = "2021"'
+  const header = '[package]\nname = "faultline-peers"\nversion = "0.0.0"\nedition = "2024"'
   writeFileSync(
     join(project, 'Cargo.toml'),
     `${header}\n\n${target}\n\n[dependencies]\nstateright = "=${STATERIGHT_VERSION}"\n`,

@@ -1,4 +1,4 @@
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { ACCEPT_WORDS, NO_WORDS, REJECT_WORDS, type WordSet, WordSets } from './index.js'
 
@@ -16,10 +16,10 @@ function contents(sets: WordSets, set: WordSet): string[] {
 
 const texts = (list: readonly number[][]): string[] => [...new Set(list.map((word) => word.join('')))].sort()
 
-test('operations agree with plain sets, and equal sets are the same diagram', () => {
+test('operations agree with plain sets, and equal sets are the same diagram', async () => {
   const sets = new WordSets()
   const withoutTwo = sets.filter((state, letter) => (letter === 2 ? REJECT_WORDS : letter === 0 ? ACCEPT_WORDS : state))
-  fc.assert(
+  await fc.assert(
     fc.property(words, words, (a, b) => {
       const [left, right] = [build(sets, a), build(sets, b)]
       expect(contents(sets, sets.union(left, right))).toEqual(texts([...a, ...b]))
@@ -32,8 +32,8 @@ test('operations agree with plain sets, and equal sets are the same diagram', ()
   )
 })
 
-test('garbage collection keeps the roots, and frees the rest', () => {
-  fc.assert(
+test('garbage collection keeps the roots, and frees the rest', async () => {
+  await fc.assert(
     fc.property(words, words, (kept, garbage) => {
       const [sets, fresh] = [new WordSets(), new WordSets()]
       build(sets, garbage)

@@ -1,11 +1,11 @@
 import { deepStrictEqual } from 'node:assert'
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { decodeValue, encodeValue } from './codec.js'
 
 const transmit = (value: unknown) => decodeValue(JSON.parse(JSON.stringify(encodeValue(value, 'message'))))
 
-test('any supported value arrives unchanged', () => {
+test('any supported value arrives unchanged', async () => {
   const values = fc.anything({
     key: fc.oneof(fc.constantFrom('$type', 'value', '__proto__', 'toString', 'toJSON'), fc.string()),
     withBigInt: true,
@@ -15,7 +15,7 @@ test('any supported value arrives unchanged', () => {
     withTypedArray: true,
     maxDepth: 3,
   })
-  fc.assert(
+  await fc.assert(
     fc.property(values, (value) => deepStrictEqual(transmit(value), value)),
     { numRuns: 300 },
   )

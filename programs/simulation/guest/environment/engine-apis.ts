@@ -52,7 +52,4 @@ export function replaceEngineApis(): void {
   if (wasm !== undefined) replaceAsyncWasm(wasm)
   refuseMembers(Atomics, 'Atomics', ['wait', 'waitAsync'])
   refuseMembers(temporal, 'Temporal', ['Now'])
-  // Node 20 defines these symbols only in its main context.
-  for (const name of ['dispose', 'asyncDispose'])
-    if (!(name in Symbol)) Object.defineProperty(Symbol, name, { value: Symbol.for(`nodejs.${name}`) })
 }

@@ -97,7 +97,7 @@ class UseFinder {
     private readonly pattern: RegExp,
     definitions: readonly SchemaDefinition[],
   ) {
-    for (let count = -1; count !== this.uses.size; ) {
+    for (let count = -1; count !== this.uses.size;) {
       count = this.uses.size
       for (const { name, text } of definitions) {
         const use = this.uses.has(name) ? undefined : this.find(text, name)

@@ -47,7 +47,7 @@ export function* bodyPhrasesOf(body: string): Generator<BodyPhrase> {
     if (code === '<') return after(at, '>') + 1
     return code === 'case' ? Math.max(after(at, 'when') - 1, at + 1) : after(at, HEADER_ENDS.get(code) ?? ';')
   }
-  for (let at = 0; at < tokens.length; ) {
+  for (let at = 0; at < tokens.length;) {
     const end = endOf(at, tokens[at]!)
     yield tokens.slice(at, end)
     at = end

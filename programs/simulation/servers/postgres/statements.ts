@@ -23,7 +23,7 @@ function endOfComment(text: string, start: number): number {
 
 /** Yields each token as `PostgresStatement.code` has it, with the offset after it. */
 export function* tokensOf(text: string): Generator<[code: string, end: number]> {
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const start = at
     TOKEN.lastIndex = at
     const token = TOKEN.exec(text)![0]

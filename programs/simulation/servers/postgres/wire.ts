@@ -35,7 +35,7 @@ export function encodeBind(statement: string, value?: string): Buffer {
 /** The complete messages at the start of `bytes`. */
 export function decodeFrames(bytes: Buffer): Frame[] {
   const frames: Frame[] = []
-  for (let at = 0; at + HEADER_BYTES <= bytes.length; ) {
+  for (let at = 0; at + HEADER_BYTES <= bytes.length;) {
     const end = at + 1 + Math.max(4, bytes.readInt32BE(at + 1))
     if (end > bytes.length) break
     const type = String.fromCharCode(bytes[at]!)

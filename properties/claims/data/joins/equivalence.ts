@@ -1,5 +1,5 @@
 /** Whether a plan returns the rows of the plain join, on small generated tables of orders (left) and customers (right). */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Exhibit, type Experiment, forAll, type Table } from '../experiment.js'
 import { groupBy } from '../figures.js'
 import { keyText, overKeys, type RowKey, tablesOf } from '../keys.js'

@@ -1,5 +1,5 @@
-import fc from 'fast-check'
 import { expect, test } from 'vitest'
+import { drawValues } from '../../../../kernel/draws/index.js'
 import { times } from '../figures.js'
 import { messyKeys, type RowKey } from '../keys.js'
 import { rowsMoved } from './cost.js'
@@ -28,7 +28,7 @@ test.each([
     ).toBe(wanted)
 })
 
-const sample = fc.sample(joinCases(JOIN_TYPES, messyKeys), { seed: 1, numRuns: 500 })
+const sample = drawValues(joinCases(JOIN_TYPES, messyKeys), { seed: 1, count: 500 })
 const has = (table: readonly Row[], wanted: RowKey, least = 1): boolean =>
   table.filter(({ key }) => key === wanted).length >= least
 

@@ -1,5 +1,5 @@
 /** How evenly keys spread, measured as the share of the fullest partition. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Draw, type Experiment, forAll, measured } from '../experiment.js'
 import { groupBy, loadOf, percent, times, withThousands } from '../figures.js'
 import { keyText } from '../keys.js'

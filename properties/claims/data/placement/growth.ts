@@ -1,5 +1,5 @@
 /** Which keys move when a cluster grows from N to N + 1. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Draw, type Experiment, forAll, measured } from '../experiment.js'
 import { isNear, loadOf, median, percent, times, withThousands } from '../figures.js'
 import { keyText } from '../keys.js'

@@ -1,5 +1,5 @@
 /** Whether a range scan may skip the partitions outside its range. */
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 import { type Experiment, forAll } from '../experiment.js'
 import { keyText, messyKeys, type RowKey, tablesOf } from '../keys.js'
 import { rangePartition, sparkPartition } from './partitioners.js'

@@ -55,7 +55,7 @@ def find_node(runtime: Runtime, root: str) -> str:
     """Returns the Node to run, after verifying that it and the shipped binaries fit this machine."""
     machine = platform.machine().lower()
     here = f"{platform.system().lower()}-{ARCHITECTURES.get(machine, machine)}"
-    advice = "install Node 20.19 or later on the executors, and pass its path as --executor-node"
+    advice = "install Node 26 or later on the executors, and pass its path as --executor-node"
     if runtime.ships_node and here != runtime.platform:
         raise FaultlineError(f"an executor is {here}, but the Node that was shipped is {runtime.platform}: {advice}")
     if runtime.compilers is not None and here not in runtime.compilers:

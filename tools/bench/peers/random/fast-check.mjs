@@ -1,5 +1,5 @@
 // The models of machines.ts and actors.ts in plain fast-check, with mutable state. Arguments: the model, and the number of runs.
-import fc from 'fast-check'
+import * as fc from 'fast-check'
 
 const range = (length) => Array.from({ length }, (_, i) => i)
 let steps = 0
@@ -119,5 +119,5 @@ function actors() {
 }
 
 const [model, runs] = process.argv.slice(2)
-fc.assert({ commit, synod, actors }[model](), { numRuns: Number(runs), seed: 1 })
+await fc.assert({ commit, synod, actors }[model](), { numRuns: Number(runs), seed: 1 })
 process.stdout.write(`${steps}\n`)

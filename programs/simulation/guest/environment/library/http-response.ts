@@ -2,7 +2,7 @@
 import type * as NodeHttp from 'node:http'
 import { nextTick, refuseUse } from '../core.js'
 import { hostModule } from './bridge.js'
-import { callableClass, codedError, type HttpIncoming } from './http-incoming.js'
+import { type CallableClass, callableClass, codedError, type HttpIncoming } from './http-incoming.js'
 import {
   closeHead,
   expectOpenHead,
@@ -91,13 +91,17 @@ Object.assign(ResponseMethods.prototype, { statusCode: 200, statusMessage: undef
 
 export type HttpResponse = ResponseMethods
 
-export const ServerResponse = callableClass('ServerResponse', ResponseMethods, (self, req: HttpIncoming) => {
-  Reflect.apply(OutgoingMessage, self, [])
-  Object.assign(self, {
-    req,
-    sendDate: true,
-    _sent100: false,
-    _expect_continue: false,
-    _hasBody: req.method !== 'HEAD',
-  })
-})
+export const ServerResponse: CallableClass<HttpResponse, [req: HttpIncoming]> = callableClass(
+  'ServerResponse',
+  ResponseMethods,
+  (self, req) => {
+    Reflect.apply(OutgoingMessage, self, [])
+    Object.assign(self, {
+      req,
+      sendDate: true,
+      _sent100: false,
+      _expect_continue: false,
+      _hasBody: req.method !== 'HEAD',
+    })
+  },
+)

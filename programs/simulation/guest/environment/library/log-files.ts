@@ -6,10 +6,7 @@ import { refuseApi, refuseUse, running, STANDING_NOTES } from '../core.js'
 import { finishInStep, settleLater, withCallback } from './thread-pool.js'
 
 type Options =
-  | string
-  | number
-  | { readonly flag?: unknown; readonly flags?: unknown; readonly fd?: unknown }
-  | undefined
+  string | number | { readonly flag?: unknown; readonly flags?: unknown; readonly fd?: unknown } | undefined
 type Operation = (api: string, ...args: never[]) => unknown
 
 export const LOG_NAME = /\.log\b[^/]*$|(^|\/)logs?\/[^/]*$|^\/dev\/(null|stdout|stderr)$/

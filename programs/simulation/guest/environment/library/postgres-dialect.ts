@@ -47,7 +47,7 @@ export class PostgresDialect implements Dialect {
 
   next(bytes: string): ClientUnit | undefined {
     if (!this.isStarted) return this.nextOfStartUp(bytes)
-    for (let at = 0; at + 5 <= bytes.length; ) {
+    for (let at = 0; at + 5 <= bytes.length;) {
       const [type, end] = [bytes[at]!, at + 1 + readInt32(bytes, at + 1)]
       if (end > bytes.length) break
       if (type === 'X') return { length: end, isLast: true }

@@ -180,7 +180,7 @@ export class Socket extends Duplex {
     this.#idleTimer?.refresh()
     if (this.#onread === undefined) return void this.push(bytes)
     const { buffer, callback } = this.#onread
-    for (let at = 0; at < bytes.length && !this.destroyed; ) {
+    for (let at = 0; at < bytes.length && !this.destroyed;) {
       const target = typeof buffer === 'function' ? buffer() : buffer
       const length = bytes.copy(target, 0, at)
       at += length
