@@ -4,6 +4,7 @@ import { defineConfig } from 'vitest/config'
 import { boundImports } from './test/bound-imports.js'
 import { slowestFilesReporter } from './test/slowest-files.js'
 import { isThorough } from './test/thorough.js'
+import { V8_FLAGS } from './test/v8-flags.js'
 import { GroupSequencer, groupedForks } from './test/worker-groups.js'
 
 const at = (path: string) => fileURLToPath(new URL(path, import.meta.url))
@@ -41,5 +42,6 @@ export default defineConfig({
     maxWorkers: 3,
     // The workers fill the cores, unless a run has only a few long files, as `npm run test:release` does.
     maxConcurrency: 1,
+    execArgv: [...V8_FLAGS],
   },
 })

@@ -3,6 +3,7 @@ import { appendFileSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } f
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect } from 'vitest'
+import { V8_FLAGS } from '../v8-flags.js'
 import { type Ended, folder, LONG, run } from './run.js'
 
 export const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url))
@@ -42,10 +43,16 @@ export function writeExamples(page: string, cwd: string): string {
 }
 
 export const tool = (cwd: string, name: string, args: readonly string[]): Promise<Ended> =>
-  run(process.execPath, [join(REPOSITORY, 'node_modules', name), ...args], {
+  run(process.execPath, [...V8_FLAGS, join(REPOSITORY, 'node_modules', name), ...args], {
     cwd,
     env: { NO_COLOR: '1' },
     ...LONG,
   })
 export const vitest = (cwd: string, ...files: string[]) =>
-  tool(cwd, 'vitest/vitest.mjs', ['run', '--no-isolate', '--maxWorkers=1', ...files])
+  tool(cwd, 'vitest/vitest.mjs', [
+    'run',
+    '--no-isolate',
+    '--maxWorkers=1',
+    ...V8_FLAGS.map((flag) => `--execArgv=${flag}`),
+    ...files,
+  ])

@@ -8,6 +8,7 @@ import { basename, dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { quote } from 'shell-quote'
 import { expect, onTestFinished, type TestContext } from 'vitest'
+import { V8_FLAGS } from '../v8-flags.js'
 
 /** `npm test` builds it. FAULTLINE_CLI tests another build, such as an installed package. */
 export const MAIN = process.env.FAULTLINE_CLI ?? fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url))
@@ -46,8 +47,10 @@ function rejectInternalError(ended: Ended, isExpected = false): Ended {
 const CLOCK = fileURLToPath(new URL('./load-independent-clock.cjs', import.meta.url))
 
 /** Node's flags for a command line of Faultline. The grace period after a signal is a time limit too. */
-const nodeFlagsFor = (line: string, { meanwhile }: RunOptions): string[] =>
-  meanwhile !== undefined || /--(time-limit|fuzz)\b/.test(line) ? ['--require', CLOCK] : []
+const nodeFlagsFor = (line: string, { meanwhile }: RunOptions): string[] => [
+  ...V8_FLAGS,
+  ...(meanwhile !== undefined || /--(time-limit|fuzz)\b/.test(line) ? ['--require', CLOCK] : []),
+]
 
 /** Runs `faultline` with these arguments, given as a list or as one string without quotes. */
 export function faultline(args: string | readonly string[], options: RunOptions = {}): Promise<Ended> {

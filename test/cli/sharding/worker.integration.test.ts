@@ -7,11 +7,12 @@ import { createInterface } from 'node:readline'
 import { expect, onTestFinished, test } from 'vitest'
 import { isRunning } from '../../../tools/bench/processes.js'
 import { pollUntil } from '../../servers/process.js'
+import { V8_FLAGS } from '../../v8-flags.js'
 import { REPOSITORY } from '../docs-project.js'
 import { filesIn, folder, quickly } from '../run.js'
 
 function startWorker(cwd = folder()) {
-  const child = spawn(process.execPath, [join(REPOSITORY, 'dist/cli/main.js'), 'worker'], { cwd })
+  const child = spawn(process.execPath, [...V8_FLAGS, join(REPOSITORY, 'dist/cli/main.js'), 'worker'], { cwd })
   onTestFinished(() => void child.kill())
   let stderr = ''
   child.stderr.on('data', (chunk) => {
