@@ -17,10 +17,11 @@ const classNamed = (name: string) => Reflect.get(globalThis, name) as ErrorConst
 /** Converts a newly created value of the host, in place where possible. */
 export function adopt<T>(value: T): T {
   if (!isForeign(value)) return value
-  const name: string | undefined = Object.getPrototypeOf(value)?.constructor.name
+  // Node gives some plain results an empty prototype, which has no constructor either.
+  const name: string | undefined = Object.getPrototypeOf(value)?.constructor?.name
   // A Buffer is copied, because it may be a slice of the host's pool.
   if (name === 'Buffer') return Buffer.from(new Uint8Array(value as unknown as Uint8Array).buffer) as T
-  if (name !== undefined) Object.setPrototypeOf(value, (classNamed(name) ?? Object).prototype)
+  Object.setPrototypeOf(value, name === undefined ? null : (classNamed(name) ?? Object).prototype)
   if (value instanceof Error) markConstructed(value)
   if (ArrayBuffer.isView(value)) adopt(value.buffer)
   else if (value instanceof Map || value instanceof Set) for (const entry of value.entries()) entry.map(adopt)

@@ -334,7 +334,7 @@ class OutgoingMethods extends Stream {
     append(this, bytes ?? new Uint8Array(), undefined, true)
     this.finished = true
     if (this.destroyed || this.socket?.destroyed) return this
-    if (callback) this.once('finish', callback)
+    if (callback) this.prependOnceListener('finish', callback)
     if (this._hasBody && state.send && !state.isOpenEnded) expectDeclaredLength(state.lines, state.writtenLength)
     flush(this)
     afterWrite(this, () => this.emit('finish'))
