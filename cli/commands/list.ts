@@ -5,7 +5,7 @@ import { describeField, valuesText } from '../../kernel/index.js'
 import { catalogue, type Suite } from '../../properties/index.js'
 import { type Exhaustive, expectationIn, propertiesAndScriptsFor, requiredOutcome } from '../../properties/internal.js'
 import { actorSpecs, machineSpecs } from '../../properties/suites/specs/index.js'
-import { type AnomalyMatch, findAnomaly } from '../../runner/loading/anomalies/index.js'
+import { type AnomalyMatch, findAnomaly, findRelatedViolations } from '../../runner/loading/anomalies/index.js'
 import {
   brokenFiles,
   CITED_SYSTEMS,
@@ -50,7 +50,7 @@ export async function list(typed: readonly string[], flags: ListFlags): Promise<
   const { words, project } = await expandTargets(word === undefined ? [] : [word], flags.modelFile)
   if (project !== undefined) return listProject(words, project, flags)
   if (system !== undefined) return listSystem(system, flags)
-  const anomaly = mayBeOtherName && !isModelPath(word) ? findAnomaly(word, catalogue) : undefined
+  const anomaly = mayBeOtherName && !isModelPath(word) ? anomalyCalled(word) : undefined
   if (anomaly !== undefined) return listAnomaly(anomaly, flags)
   if (typed.length > 1)
     throw new UsageError(`expected one protocol, file, system or anomaly, got ${typed.length} words: ${word}`)
@@ -75,6 +75,11 @@ export async function list(typed: readonly string[], flags: ListFlags): Promise<
 
 /** The punctuation of a path would otherwise count as separators between words. */
 const isModelPath = (word: string): boolean => /[./\\]/.test(word)
+
+/** The usual name of a protocol, such as `2pc`, may also occur in the descriptions of other models. */
+const anomalyCalled = (word: string): AnomalyMatch | undefined =>
+  findAnomaly(word, catalogue) ??
+  (protocolUsuallyCalled(word) === undefined ? findRelatedViolations(word, catalogue) : undefined)
 
 function listAnomaly(anomaly: AnomalyMatch, flags: ListFlags): number {
   if (flags.json) printJson(anomalyJson(anomaly), flags)

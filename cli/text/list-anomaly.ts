@@ -4,10 +4,10 @@ import { faultlineCommand, isVerbose } from '../../runner/platform/index.js'
 import { listSection, paragraph, withCommand } from './list-summary.js'
 import type { Style } from './style.js'
 
-/** Keeps the answer on one screen. Only a property, which many models may violate, has more checks. */
+/** Keeps the answer on one screen. A listed anomaly never has more checks. */
 const CHECKS_MAX = 6
 
-export function anomalyText({ name, definition, checks }: AnomalyMatch, style: Style): string {
+export function anomalyText({ name, definition, checks, isOnlyRelated }: AnomalyMatch, style: Style): string {
   const shown = isVerbose() ? checks : checks.slice(0, CHECKS_MAX)
   const entry = ({ suite, cause, args }: KnownViolation): string[] =>
     withCommand(suite.protocol.name + (cause === undefined ? '' : `: ${cause}`), ['check', ...args], style)
@@ -15,7 +15,7 @@ export function anomalyText({ name, definition, checks }: AnomalyMatch, style: S
   return [
     style.colors.bold(name),
     ...paragraph(definition, style, 2),
-    ...listSection('checks that show it', shown.flatMap(entry), style),
+    ...listSection(isOnlyRelated ? 'related checks' : 'checks that show it', shown.flatMap(entry), style),
     ...(shown.length < checks.length
       ? paragraph(`For ${checks.length - shown.length} more, add --verbose.`, style)
       : []),
@@ -23,9 +23,10 @@ export function anomalyText({ name, definition, checks }: AnomalyMatch, style: S
   ].join('\n')
 }
 
-export const anomalyJson = ({ name, definition, checks }: AnomalyMatch): object => ({
+export const anomalyJson = ({ name, definition, checks, isOnlyRelated }: AnomalyMatch): object => ({
   anomaly: name,
   definition,
+  ...(isOnlyRelated && { onlyRelated: true }),
   checks: checks.map(({ suite, cause, args }) => ({
     protocol: suite.protocol.name,
     cause,

@@ -32,7 +32,7 @@ test('a level means the property, and not a configuration of that name', () => {
 })
 
 test('an anomaly that no suite mentions is not promised by the checks of its level', () => {
-  expect(linesFor('G-single')[1]).toContain('may show any anomaly that it forbids')
+  expect(linesFor('G-single')[0]).toContain('may show any anomaly that it forbids')
   expect(linesFor('serializable').join()).not.toContain('may show')
 })
 

@@ -35,7 +35,9 @@ export function unknownShippedProtocol(name: string, known: readonly string[], s
     .find(Boolean)
   if (family !== undefined)
     return new UsageError(`no protocol '${name}': did you mean ${family}? (faultline list shows all)`)
-  return relatedViolationsError(name, suites) ?? nearest
+  const related = findRelatedViolations(name, suites)
+  if (related === undefined) return nearest
+  return errorWithChecks(`no protocol '${name}'. ${related.definition}`, related.checks, faultlineCommand('list', name))
 }
 
 export const unknownSystemModel = (word: string, { name, title, models }: CitedSystem): UsageError =>
@@ -43,18 +45,6 @@ export const unknownSystemModel = (word: string, { name, title, models }: CitedS
     `no protocol '${word}': did you mean ${models[0]}, which cites ${title}? Its design may differ.\n` +
       `For what can go wrong, and in which configuration: ${faultlineCommand('list', name)}`,
   )
-
-/** Returns `undefined` if no known violation fits, or if `name` is part of a protocol's name, as `paxos` is. */
-function relatedViolationsError(name: string, suites: readonly Suite[]): UsageError | undefined {
-  if (suites.some(({ protocol }) => protocol.name.includes(name.toLowerCase()))) return undefined
-  const related = findRelatedViolations(name, suites)
-  if (related === undefined) return undefined
-  const lead =
-    related.level === undefined
-      ? 'These checks find a violation whose name or description mentions it:'
-      : `It stands for the level '${related.level}'.\nThese checks violate that level, but may show any anomaly that it forbids:`
-  return errorWithChecks(`no protocol '${name}'. ${lead}`, related.checks, 'faultline list --verbose')
-}
 
 function errorWithChecks(lead: string, checks: readonly KnownViolation[], listedBy: string): UsageError {
   const omitted = checks.length - CHECKS_MAX

@@ -25,15 +25,10 @@ export interface AnomalyMatch {
   /** The usual name of the anomaly, or the title of the property. */
   readonly name: string
   readonly definition: string
-  /** Each one shows the anomaly. The best is first. */
+  /** The best is first. */
   readonly checks: readonly KnownViolation[]
-}
-
-/** Checks that are related to a query, but need not show what it names. */
-export interface RelatedViolations {
-  /** The level that the query is another name for, or that forbids it. Absent if the checks only mention the query. */
-  readonly level?: string
-  readonly checks: readonly KnownViolation[]
+  /** Set if the checks need not show what the query names. The definition then says how they are related to it. */
+  readonly isOnlyRelated?: true
 }
 
 export const listedAnomalyNames = (): string[] => LISTED_ANOMALIES.map(({ name }) => name)
@@ -54,21 +49,28 @@ export function findAnomaly(query: string, suites: readonly Suite[]): AnomalyMat
 /** The anomaly whose name the query misspells. */
 export const findMisspeltAnomaly = (query: string): string | undefined => findTypo(query, listedAnomalyNames())
 
-export function findRelatedViolations(query: string, suites: readonly Suite[]): RelatedViolations | undefined {
+/** A part of a protocol's name, such as `paxos`, finds nothing, since it more likely means that protocol. */
+export function findRelatedViolations(query: string, suites: readonly Suite[]): AnomalyMatch | undefined {
   const wanted = stemsOf(query)
-  if (wanted.length === 0) return undefined
+  if (wanted.length === 0 || suites.some(({ protocol }) => protocol.name.includes(query.toLowerCase())))
+    return undefined
+  const related = (definition: string, checks: readonly KnownViolation[]): AnomalyMatch | undefined =>
+    checks.length === 0 ? undefined : { name: query, definition, checks, isOnlyRelated: true }
   const known = suites.flatMap(knownViolationsOf)
   const hasPhrase = (text = ''): boolean => `,${stemsOf(text)},`.includes(`,${wanted},`)
   const mentioning = firstOfEachSuite([
     ...known.filter(({ name }) => hasSameWords(name, query)),
     ...known.filter(({ name, cause }) => hasPhrase(name) || hasPhrase(cause)),
   ])
-  if (mentioning.length > 0) return { checks: mentioning }
+  if (mentioning.length > 0)
+    return related('These checks find a violation whose name or description mentions it.', mentioning)
   // Another name of a level, such as PL-3, or an anomaly that a level forbids, such as G-single.
   const level = levelNamed(query)
   if (level === undefined) return undefined
-  const checks = violationsOf(level, known)
-  return checks.length === 0 ? undefined : { level, checks }
+  return related(
+    `It stands for the level '${level}'. These checks violate that level, but may show any anomaly that it forbids.`,
+    violationsOf(level, known),
+  )
 }
 
 /** The configurations that violate the least come first, because they show what only this property forbids. */

@@ -120,6 +120,12 @@ export const LISTED_ANOMALIES: readonly ListedAnomaly[] = [
     checks: [['order-saga', 'dual-write', 'no order is stuck'], 'order-saga/no-outbox'],
   },
   {
+    name: 'partial-broadcast',
+    aliases: ['incomplete-broadcast', 'partial-send'],
+    definition: 'A node crashes when its message has reached only some of its peers.',
+    checks: [['multi-leader', 'all-to-all-broken', 'all live leaders eventually converge']],
+  },
+  {
     name: 'lost-update',
     aliases: ['P4'],
     definition: 'Two clients update the same value, and one overwrites the update of the other without having seen it.',

@@ -45,6 +45,13 @@ test('an anomaly is a result of list, and no target of check', async () => {
   await expectRefused('list raft etcd', /expected one protocol, file, system or anomaly/)
 })
 
+test('list answers with related checks, and does not promise that they show the anomaly', async () => {
+  expect(await listed('partial broadcast')).toMatch(/checks that show it.*multi-leader --config all-to-all-broken/s)
+  expect(await listed('clock skew')).toMatch(/mentions it.*related checks.*--config last-write-wins-skewed/s)
+  expect(JSON.parse(await listed('G-single --json'))).toMatchObject({ anomaly: 'G-single', onlyRelated: true })
+  await expectRefused('list paxos', /did you mean multi-paxos\?/)
+})
+
 test("a system's name selects no design that the system lacks", async () => {
   await expectRefused('check debezium --config tombstones', /represents Debezium \(fenced\), got tombstones/)
   await expectRefused('check seata', /did you mean xa-commit, which cites Seata\?.*faultline list seata/s)
