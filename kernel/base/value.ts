@@ -80,15 +80,6 @@ export const isRecord = <T>(
 ): value is Exclude<T, readonly unknown[]> & Readonly<Record<string, unknown extends T ? unknown : Value>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value)
 
-/**
- * Returns `{ ...value, ...added }`. In Node 20, extending or freezing the result of a spread gives each object a hidden class of
- * its own, which slows every function that reads it.
- */
-export function copyObject<T extends object, Added extends object = object>(value: T, added?: Added): T & Added {
-  // An assignment to `__proto__` would set the prototype.
-  return Object.hasOwn(value, '__proto__') ? { ...value, ...added! } : Object.assign({}, value, added)
-}
-
 export function hasPlainPrototype(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value)
   return prototype === Object.prototype || prototype === null

@@ -5,7 +5,6 @@ import { describeValue } from '../base/describe.js'
 import { ModelError } from '../base/errors.js'
 import { PairTable } from '../base/integers/index.js'
 import { canonicalText, type Json } from '../base/json.js'
-import { copyObject } from '../base/value.js'
 import { deepFreeze, findFlaw } from '../value/flaw.js'
 import { TextInterner } from '../value/interner.js'
 import { checkSameForm } from '../value/merged-values.js'
@@ -47,7 +46,7 @@ export class Messages {
     const message = this.#bodies.valueOf(body)
     this.#links.push(ends)
     this.#types.push(message.type)
-    this.#received.push(Object.freeze(copyObject(message, { from: this.nodeIds[from] })))
+    this.#received.push(Object.freeze({ ...message, from: this.nodeIds[from] }))
     this.#ids.set(ends, body, id)
     return id
   }

@@ -1,7 +1,6 @@
 /** The event of a step, as a step property receives it. Unlike a scheduled event, it holds values rather than their JSON. */
 import { EVENT, type EventsWith, KINDS } from '../base/events/index.js'
 import type { NodeId, ScheduledEvent } from '../base/scheduled-event.js'
-import { copyObject } from '../base/value.js'
 import { eventOf, kindOf, nodeOf, operandOf, timeoutEvent, timerOf } from './events.js'
 import { describe } from './labels.js'
 import type { State } from './layout.js'
@@ -75,5 +74,5 @@ export function stepEventOf(system: System, key: number): StepEvent {
   if (event.type === 'timeout') return { ...event, timer: cluster.timers.of(timerOf(key)) }
   if (!('message' in event)) return event as StepEvent
   const message = of === 'lie' ? cluster.forgeries[operandOf(key)]!.message : messages.bodyOf(operandOf(key))
-  return copyObject(event, { node: event.to, message: message as never })
+  return { ...event, node: event.to, message: message as never }
 }

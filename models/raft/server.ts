@@ -24,8 +24,8 @@ import {
 /** `confirms` are the reads that each AppendEntries asks the follower to confirm. */
 export function coreOf(context: Context, confirms: readonly OpId[] = []): Core<Server> {
   const { self, nodes, rules, config } = context
-  // Not a spread: in Node 20, extending its result gives each object a hidden class of its own.
-  return Object.assign(registerCluster(self, nodes.server, rules), {
+  return {
+    ...registerCluster(self, nodes.server, rules),
     noOp: config.noOp,
     refusals: config.refusals,
     protectsLeader: config.preVote,
@@ -36,7 +36,7 @@ export function coreOf(context: Context, confirms: readonly OpId[] = []): Core<S
         ...timestamp(context),
       }),
     onRole: (state) => onRole(state, context),
-  } satisfies Partial<Core<Server>>)
+  }
 }
 
 /** Sets the timers of the new role. A deposed leader fails its pending reads, which have had no effect. */

@@ -111,7 +111,7 @@ export interface SearchedFact {
 }
 
 /** A search past the clock's horizon that found no violation, although some of its states could have had one. */
-export interface LaterFact {
+export interface PastHorizonFact {
   readonly type: 'later'
   readonly property: string
   /** Whether the property holds in every state up to the later horizon. */
@@ -179,7 +179,7 @@ export type LedgerFact =
   | UndecidedFact
   | SampledFact
   | SearchedFact
-  | LaterFact
+  | PastHorizonFact
   | UnexercisedFact
   | ComparisonFact
   | ScriptFact

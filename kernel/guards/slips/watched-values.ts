@@ -5,7 +5,7 @@
 
 import { isList, isMap, type List } from 'immutable'
 import { getOrInsert } from '../../base/lookup.js'
-import { copyObject, hasPlainPrototype } from '../../base/value.js'
+import { hasPlainPrototype } from '../../base/value.js'
 import type { Callee } from '../../user-code/location.js'
 import { guardState } from '../../user-code/scope.js'
 import { LIST, type Shape } from '../../user-code/shapes.js'
@@ -49,7 +49,7 @@ export class WatchedValues {
   }
 
   #copy(value: object, shape: Shape, proxies = this.#proxies): object {
-    const copy = (Array.isArray(value) ? [...value] : copyObject(value)) as Record<string, unknown>
+    const copy = (Array.isArray(value) ? [...value] : { ...value }) as Record<string, unknown>
     if (Object.getPrototypeOf(value) === null) Object.setPrototypeOf(copy, null)
     const proxy = watchShallow(copy, shape)
     proxies.set(value, proxy)
