@@ -19,7 +19,7 @@ import {
 import type { Suite } from '../../properties/index.js'
 import { type BatchRequest, Sampler } from '../random/sample/sampler.js'
 
-/** Every world with a long workload passes a constant up to this. */
+/** A constant up to this needs no world of its own, since every long workload has more operations. */
 const SMALL_MAX = 12
 /** A comparison with a number up to this tests for a few items, such as the first or a majority, and is seldom a limit. */
 const FEW_MAX = 3
@@ -28,6 +28,8 @@ const CLEAREST_FIRST: readonly Limited[] = ['collection', 'counter', 'unknown']
 export interface DesignConstants extends SourceConstants {
   /** The smallest constant that may limit a size, which may be one of the small ones. `Infinity` if there is none. */
   readonly leastLimit: number
+  /** Those whose reach is measured: `sizes`, and the small ones. A long workload need not bring many keys or concurrent requests. */
+  readonly measured: readonly SizeConstant[]
 }
 
 /** Each world is a job of its own, and reading the source costs more than its runs. */
@@ -46,10 +48,11 @@ export function designConstantsOf({
 }
 
 function readConstants({ properties }: Suite, protocol: AnyProtocol): DesignConstants {
-  const { roles, configs } = protocol.definition
+  const { roles, configs, rules } = protocol.definition
   // If one configuration has a small batch, the design is already checked with one.
   const settingAt = (path: readonly string[]): number | undefined => {
-    const values = Object.values(configs).map((config) => path.reduce<unknown>((at, key) => Object(at)[key], config))
+    const valueIn = (context: object): unknown => path.reduce<unknown>((at, key) => Object(at)[key], context)
+    const values = Object.values(configs).map((config) => valueIn({ config, rules }))
     const numbers = values.filter((value): value is number => typeof value === 'number' && value > 0)
     return numbers.length === 0 ? undefined : Math.min(...numbers)
   }
@@ -59,25 +62,30 @@ function readConstants({ properties }: Suite, protocol: AnyProtocol): DesignCons
   ].map((code) => findConstants(code, settingAt))
   const isUnknown = ({ limits }: SizeConstant): number => Number(limits === 'unknown')
   const limits = found.flatMap((each) => each.sizes.filter(({ value }) => value > FEW_MAX))
-  const sizes = limits
-    .filter(({ value }) => value > SMALL_MAX)
-    .sort((a, b) => CLEAREST_FIRST.indexOf(a.limits) - CLEAREST_FIRST.indexOf(b.limits))
+  const measured = limits
+    .toSorted((a, b) => CLEAREST_FIRST.indexOf(a.limits) - CLEAREST_FIRST.indexOf(b.limits))
     .filter(({ value }, i, all) => all.findIndex((each) => each.value === value) === i)
     .sort((a, b) => isUnknown(a) - isUnknown(b) || a.value - b.value)
+  const sizes = measured.filter(({ value }) => value > SMALL_MAX)
   const leastLimit = Math.min(...limits.map(({ value }) => value))
-  return { sizes, leastLimit, largest: Math.max(...found.map(({ largest }) => largest)) }
+  return { sizes, measured, leastLimit, largest: Math.max(...found.map(({ largest }) => largest)) }
 }
 
 /**
  * The constants that are known to limit a size, and that these runs of one system stayed below. A design may act on the step that
  * would reach its limit, so one less counts as reached.
+ *
+ * If the code compares a constant with a field of a node's state, that field is measured. Otherwise the largest collection or the most
+ * frequent handler stands in for what it limits.
  */
 export function unreachedConstants(constants: readonly SizeConstant[], runs: readonly Run[]): SizeConstant[] {
   const limiting = constants.filter(({ limits }) => limits !== 'unknown')
   if (limiting.length === 0 || runs.length === 0) return limiting
-  const items = mostItemsIn(runs[0]!.system)
+  const { items, byKey } = largestValuesIn(runs[0]!.system)
   const count = Math.max(items, ...runs.map(mostCallsOfOneHandler))
-  return limiting.filter(({ value, limits }) => (limits === 'collection' ? items : count) < value - 1)
+  const reachOf = ({ limits, key = '' }: SizeConstant): number =>
+    byKey.get(key) ?? (limits === 'collection' ? items : count)
+  return limiting.filter((constant) => reachOf(constant) < constant.value - 1)
 }
 
 export type MeasuredRuns = Pick<BatchRequest, 'seed' | 'count' | 'depth'>
@@ -95,17 +103,33 @@ export function constantsBeyondRuns(
   return unreachedConstants(constants, runs)
 }
 
-/** The size of the largest collection that any node has held. */
-function mostItemsIn({ locals }: System): number {
-  let most = 0
-  for (let local = 0; local < locals.size; local++) most = Math.max(most, mostItemsOf(locals.stateOf(local)))
-  return most
+interface LargestValues {
+  /** The size of the largest collection that any node has held. */
+  items: number
+  /** For each field, at any depth of a state, its largest number or the size of its largest collection. */
+  readonly byKey: Map<string, number>
 }
 
-function mostItemsOf(value: unknown): number {
-  if (typeof value !== 'object' || value === null) return 0
-  const parts = isRecord(value) || isCollection(value) ? [...value.toSeq().values()] : Object.values(value)
-  return parts.reduce((most: number, part) => Math.max(most, mostItemsOf(part)), isRecord(value) ? 0 : parts.length)
+function largestValuesIn({ locals }: System): LargestValues {
+  const largest: LargestValues = { items: 0, byKey: new Map() }
+  for (let local = 0; local < locals.size; local++) measure(locals.stateOf(local), largest)
+  return largest
+}
+
+/** Returns the number or the size of the value, and `undefined` if it has neither. */
+function measure(value: unknown, largest: LargestValues): number | undefined {
+  if (typeof value === 'number') return value
+  if (typeof value !== 'object' || value === null) return undefined
+  const hasFields = !isCollection(value) && !Array.isArray(value)
+  const entries = isRecord(value) || isCollection(value) ? [...value.toSeq().entries()] : Object.entries(value)
+  for (const [key, part] of entries) {
+    const size = measure(part, largest)
+    if (hasFields && size !== undefined)
+      largest.byKey.set(key as string, Math.max(size, largest.byKey.get(key as string) ?? 0))
+  }
+  if (isRecord(value)) return undefined
+  largest.items = Math.max(largest.items, entries.length)
+  return entries.length
 }
 
 /** A counter that a handler steps by one gets no further than this. */

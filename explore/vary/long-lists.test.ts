@@ -24,7 +24,7 @@ describe('a series', () => {
 
 describe('a long workload', () => {
   const draw = (own: unknown[][], seed: number) =>
-    drawWorkload(own, own, clusterOf(5), { length: 20, hasMoreKeys: false }, random(seed))
+    drawWorkload(own, own, clusterOf(5), { length: 20, keys: 'same' }, random(seed))
 
   test('has the length that was asked for, distinct values, and each client at one node', async () => {
     const own = [[{ f: 'write', value: 1, at: 'server1' }], [{ f: 'add', value: 'milk', at: 'server2' }]]

@@ -51,8 +51,8 @@ export function longerSeries(series: readonly unknown[], length: number, random:
 export interface WorkloadShape {
   /** The number of operations of all clients together. Operations that cannot be repeated may make it smaller. */
   readonly length: number
-  /** Whether operations may use further keys. */
-  readonly hasMoreKeys: boolean
+  /** Whether the operations keep their keys, share a few more, or each get one of their own. */
+  readonly keys: 'same' | 'more' | 'distinct'
 }
 
 /**
@@ -63,7 +63,7 @@ export function drawWorkload(
   own: ClientLists,
   other: ClientLists,
   cluster: Pick<Cluster, 'nodes'>,
-  { length, hasMoreKeys }: WorkloadShape,
+  { length, keys: spread }: WorkloadShape,
   random: fc.Random,
 ): ClientLists {
   const pick = <T>(items: readonly T[]): T => items[random.nextInt(0, items.length - 1)]!
@@ -77,8 +77,9 @@ export function drawWorkload(
   const keys = [
     ...new Set(items.flatMap((item) => (isOperation(item) && typeof item.key === 'string' ? item.key : []))),
   ]
-  if (hasMoreKeys && keys.length > 0) {
-    const [used, wanted] = [new Set<unknown>(keys), random.nextInt(KEYS.min, KEYS.max)]
+  if (spread !== 'same' && keys.length > 0) {
+    const used = new Set<unknown>(keys)
+    const wanted = spread === 'distinct' ? length : random.nextInt(KEYS.min, KEYS.max)
     while (keys.length < wanted) keys.push(freshName(keys[0]!, used))
   }
   const clients = Array.from({ length: Math.min(pick(CLIENTS), length) }, () => ({
@@ -95,7 +96,7 @@ export function drawWorkload(
     const peers = item.at === undefined ? [] : peersOf(item.at, cluster)
     client.items.push({
       ...item,
-      ...(hasMoreKeys && typeof item.key === 'string' && { key: pick(keys) }),
+      ...(spread !== 'same' && typeof item.key === 'string' && { key: spread === 'distinct' ? keys[i] : pick(keys) }),
       ...(peers.length > 0 && { at: peers[client.position % peers.length] }),
     })
   }

@@ -1,7 +1,9 @@
 /**
  * The candidates that shrink a world. They are those of any scenario (`fields.ts`), in an order and with larger jumps that suit
  * its size. No number falls below its smallest value in a named configuration, since the design may need that much.
+ * Likewise, no more faults become permanent: a design that was promised a restart may fail without it, with or without its bug.
  */
+import { RECOVERIES, recoveriesNeeded } from '../../kernel/base/events/index.js'
 import { samplesOf } from '../../kernel/index.js'
 import type { Cluster } from '../../kernel/system/index.js'
 import { smallerIntegers, smallerValues } from './fields.js'
@@ -27,9 +29,25 @@ export function* smallerWorlds(space: ScenarioSpace, config: Config): Generator<
       continue
     }
     const halves = isWorkload ? halvedWorkloads(value as ClientLists) : []
+    if ('budgets' in field) {
+      const fewer = smallerValues(field, value, space.first[name]).map((each) => ({ ...config, [name]: each }))
+      yield* fewer.filter((each) => keepsRecoveries(space, each, cluster))
+      continue
+    }
     const smaller = isSeries(value, cluster) ? shorterSeries(value) : smallerValues(field, value, space.first[name])
     for (const each of [...halves, ...smaller]) yield { ...config, [name]: each }
   }
+}
+
+/** Whether `config` leaves no more faults without their recovery than `before` does. */
+function keepsRecoveries(space: ScenarioSpace, config: Config, before: Cluster): boolean {
+  const after = space.build({ config: space.differenceOf(config) })
+  if (typeof after === 'string') return false
+  return RECOVERIES.every((recovery) => {
+    const lacking = ({ budgets }: Cluster): number =>
+      budgets[recovery] === Infinity ? 0 : Math.max(0, recoveriesNeeded(budgets, recovery) - budgets[recovery])
+    return lacking(after) <= lacking(before)
+  })
 }
 
 /** Each takes a whole dimension, such as the nodes or the faults, back in one step. Numbers such as replicas and quorums can only shrink together. */

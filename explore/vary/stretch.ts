@@ -13,7 +13,8 @@ import type { Cluster } from '../../kernel/system/index.js'
 import type { SizeConstant } from '../../kernel/user-code/source/index.js'
 import { isWithinBounds, isWithinLimits } from '../../properties/kinds/world-limits/index.js'
 import { listRemedies } from './config-patches.js'
-import { drawWorkload, isSeries, longerSeries } from './long-lists.js'
+import type { DesignConstants } from './design-constants.js'
+import { drawWorkload, isSeries, longerSeries, type WorkloadShape } from './long-lists.js'
 import { nodesNamedIn, peersOf, renameNodes } from './node-names.js'
 import type { ScenarioSpace, VariedField } from './space.js'
 import type { ClientLists } from './workloads.js'
@@ -77,14 +78,14 @@ function constantOfWorld(constants: readonly SizeConstant[], index: number): Siz
 /** `index` is the number of the world. Successive worlds take turns in their dimensions, so that a few cover all. */
 export function stretch(
   space: ScenarioSpace,
-  constants: readonly SizeConstant[],
+  { sizes, leastLimit }: DesignConstants,
   index: number,
   random: fc.Random,
 ): Config {
   const { bases, sampledBases } = space
   const starts = sampledBases.length > 0 && random.nextInt(1, 4) > 1 ? sampledBases : bases
   const start = starts[random.nextInt(0, starts.length - 1)] as Config
-  return new WorldDraft(space, start, index, constantOfWorld(constants, index), random).stretch()
+  return new WorldDraft(space, start, index, constantOfWorld(sizes, index), leastLimit, random).stretch()
 }
 
 class WorldDraft {
@@ -99,6 +100,7 @@ class WorldDraft {
     private config: Config,
     private readonly turn: number,
     private readonly constant: SizeConstant | undefined,
+    private readonly leastLimit: number,
     private readonly random: fc.Random,
   ) {
     this.#mayLosePromises = this.#oneIn(4)
@@ -216,10 +218,13 @@ class WorldDraft {
     if (!dimensions.has('work') && !(dimensions.has('nodes') && this.#oneIn(2))) return
     const length = dimensions.has('work') ? this.#workFor(name) : Math.max(1, own.flat().length)
     const other = this.#pick(samples) as ClientLists
-    const draw = (second: ClientLists, hasMoreKeys: boolean): boolean =>
-      this.#change({ [name]: drawWorkload(own, second, this.#cluster!, { length, hasMoreKeys }, this.random) })
+    const draw = (second: ClientLists, keys: WorkloadShape['keys']): boolean =>
+      this.#change({ [name]: drawWorkload(own, second, this.#cluster!, { length, keys }, this.random) })
+    const hasMoreKeys = dimensions.has('work') && this.#oneIn(3)
+    // A constant of the design may limit the number of keys, as that of a cache does.
+    const more = hasMoreKeys && length > this.leastLimit && this.#oneIn(2) ? 'distinct' : 'more'
     // The model may reject further keys, or the operations of another configuration.
-    if (!draw(other, dimensions.has('work') && this.#oneIn(3))) draw(own, false)
+    if (!draw(other, hasMoreKeys ? more : 'same')) draw(own, 'same')
   }
 
   #workFor(name: string): number {

@@ -2,9 +2,10 @@
 import { expect, test } from 'vitest'
 import type { Suite } from '../../properties/index.js'
 import * as archives from '../../test/cli/models/archives.js'
+import * as limits from '../../test/cli/models/limits.js'
 import * as outboxes from '../../test/cli/models/outboxes.js'
 import { own } from '../../test/cli/models/worlds.js'
-import { isBacklogRun, isLeapingRun } from '../walks/schedulers/index.js'
+import { FIRST_BACKLOG_RUN, isBacklogRun, isLeapingRun } from '../walks/schedulers/index.js'
 import { joinExtents, NO_WORLDS, ScenarioSpace, WorldChecker } from './index.js'
 
 /** Checks the worlds of a seed in order, up to the first that fails, and shrinks that. */
@@ -62,6 +63,30 @@ test('a bug that needs a crash at a backlog above a constant is found', () => {
 
 test('a design that recovers its whole backlog passes', () => {
   expect(search(outboxes.everyPage, 24).shrunk).toBeUndefined()
+})
+
+test('a bug that needs a crash after the whole backlog has been delivered is found', () => {
+  const { shrunk } = search(limits.firstPage, 24)
+  expect(shrunk!.property).toBe('the mirror is whole')
+  expect(shrunk!.path).toBe(FIRST_BACKLOG_RUN + 1)
+})
+
+test('a world keeps a restart for each crash while it shrinks, since the repaired design needs them too', () => {
+  expect(search(limits.droppedJob, 200).shrunk!.smallest).toMatchObject({ faults: { crash: 5, restart: 5 } })
+})
+
+test('a bug behind a limit on distinct keys is found', () => {
+  expect(search(limits.lossyCache, 60).shrunk!.property).toBe('no key is lost')
+})
+
+test('the repairs of those three designs pass', () => {
+  for (const design of [limits.allPages, limits.endedJob, limits.writeBackCache])
+    expect(search(design, 60).shrunk).toBeUndefined()
+})
+
+test('a limit is reached only if the field that it is compared with comes up to it', () => {
+  expect(search(limits.pool, 12).extent.unreached).toMatchObject([{ value: 10, key: 'n' }])
+  expect(search(limits.writeBackCache, 60).extent.unreached).toEqual([])
 })
 
 test('a model without a clock has no time', () => {

@@ -11,7 +11,7 @@ import type { Trace } from '../../traces/index.js'
 import { reproduceRun } from '../following/reproduce.js'
 import { storedRunOfTrace } from '../following/stored-run.js'
 import { isBacklogRun } from '../walks/schedulers/index.js'
-import { type DesignConstants, designConstantsOf } from './design-constants.js'
+import { type DesignConstants, designConstantsOf, unreachedConstants } from './design-constants.js'
 import { failureIn, type ShrunkWorld, shrinkWorld, type WorldFailure } from './shrink-world.js'
 import { smallerWorlds } from './smaller-worlds.js'
 import type { ScenarioSpace } from './space.js'
@@ -65,7 +65,7 @@ class Worlds extends fc.Arbitrary<Config> {
   }
 
   generate(random: fc.Random): fc.Value<Config> {
-    return new fc.Value(stretch(this.space, this.constants.sizes, this.index, random), undefined)
+    return new fc.Value(stretch(this.space, this.constants, this.index, random), undefined)
   }
 
   canShrinkWithoutContext(_: unknown): _ is Config {
@@ -104,6 +104,12 @@ export function failsToo(
   return found !== undefined && found.property === property
 }
 
+/** Makes one run of each kind. Their work is not counted, so that they displace no world; each has the limit of the world's other runs. */
+function failureAfterBacklog(runs: WorldRuns, seed: number): NumberedFailure | undefined {
+  const makeRun = (): NumberedFailure | undefined => runs.sample(seed, runs.work + 1)
+  return makeRun() ?? makeRun()
+}
+
 export class WorldChecker {
   /** A copy of a model does not know its source, so it needs the `constants` of the original. */
   constructor(
@@ -122,10 +128,13 @@ export class WorldChecker {
     if (runs === undefined) return { work: WORK.setup, extent: NO_WORLDS }
     const { cluster } = runs.sampler.system
     const exceedsLimit = cluster.clients.flat().length > constants.leastLimit
-    const found =
-      runs.sample(runSeed(request), request.work ?? WORK.world) ??
-      (exceedsLimit ? this.#failureAfterBacklog(config, properties, request) : undefined)
-    const extent = extentOfWorld(cluster, runs.made, constants.sizes)
+    const usual = runs.sample(runSeed(request), request.work ?? WORK.world)
+    const backlogs =
+      usual === undefined && exceedsLimit
+        ? this.#runsIn(config, properties, { depth: request.depth, hasBacklog: true })
+        : undefined
+    const found = usual ?? (backlogs && failureAfterBacklog(backlogs, runSeed(request)))
+    const extent = extentOfWorld(cluster, runs.made, unreachedConstants(constants.measured, backlogs?.made ?? []))
     const result = { work: WORK.setup + runs.work, extent }
     return found === undefined ? result : { ...result, failure: failureIn(config, runSeed(request), found) }
   }
@@ -141,16 +150,6 @@ export class WorldChecker {
         this.#runsIn(config, this.#promisesIn(config).filter(isFailed), { ...options, scales }),
       shouldStop,
     })
-  }
-
-  /** Makes one run. Its work is not counted, so that it displaces no world; it has the same limit as the world's other runs. */
-  #failureAfterBacklog(
-    config: string | object,
-    properties: readonly AnyProperty[],
-    request: WorldRequest,
-  ): NumberedFailure | undefined {
-    const runs = this.#runsIn(config, properties, { depth: request.depth, hasBacklog: true })
-    return runs?.sample(runSeed(request), runs.work + 1)
   }
 
   #generate({ seed, index }: WorldRequest): Config {

@@ -19,7 +19,7 @@ declare module '../workers/messages.js' {
 }
 
 export async function answerConstants({ configs }: ConstantsJob): Promise<readonly SizeConstant[]> {
-  let left = designConstantsOf(await loadWireTarget(configs[0]!.target)).sizes
+  let left = designConstantsOf(await loadWireTarget(configs[0]!.target)).measured
   for (const { target, runs } of configs) left = constantsBeyondRuns(left, await loadWireTarget(target), runs)
   return left
 }

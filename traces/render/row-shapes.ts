@@ -87,6 +87,9 @@ function keptSteps(scene: Scene): Set<number> {
     const original = flight?.original ?? flight
     const isRepeated = (original?.firstArrival ?? Infinity) <= index
     const isDisturbed = swallowed !== undefined || lost.length > 0 || flight?.late || isForged(scene, message)
+    // The first of the messages that one crash loses stands for the others.
+    const isFurtherDrop = event.type === 'drop' && trace.steps[index - 1]?.event.type === 'drop'
+    if (isFurtherDrop && !kept.has(index + 1)) continue
     if (!ORDINARY_EVENTS.includes(event.type) || isRepeated || isDisturbed) kept.add(index + 1)
     if (original !== undefined && kept.has(index + 1)) kept.add(original.sentAt).add(original.firstArrival ?? 0)
   }

@@ -4,7 +4,7 @@ import { isReference } from './bindings.js'
 import type { CallChain } from './call-chain.js'
 import type { SyntaxNode } from './tree.js'
 
-/** Returns the number that the configuration has under these keys, if it has one. */
+/** Returns the number that the protocol has under these keys, of which the first is `config` or `rules`. */
 export type SettingLookup = (path: readonly string[]) => number | undefined
 
 const OPERATORS: Readonly<Record<string, (a: number, b: number) => number>> = {
@@ -17,10 +17,11 @@ const OPERATORS: Readonly<Record<string, (a: number, b: number) => number>> = {
   '>>': (a, b) => a >> b,
 }
 
-/** The keys that follow `config` in what the expression reads. */
+/** The keys of what the expression reads, from the context's `config` or `rules` on. Empty if it reads neither. */
 export function settingPathOf(node: SyntaxNode): string[] {
   const path = accessPathOf(node)
-  return path.includes('config') ? path.slice(path.indexOf('config') + 1) : []
+  const start = path.findIndex((key) => key === 'config' || key === 'rules')
+  return start < 0 ? [] : path.slice(start)
 }
 
 export class ConstantValues {

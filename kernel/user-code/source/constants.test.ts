@@ -7,7 +7,7 @@ import { usedByModel } from './used-code.js'
 
 const LIBRARY = 'export const LIMITS = { batch: 40 }; export const chunk = (rows, most) => rows.slice(0, most)'
 
-/** `body` is that of a handler. The configuration has `batch: 50`. */
+/** `body` is that of a handler. The configuration has `batch: 50`, and the rules have `most: 70`. */
 function constantsOf(body: string, top = ''): SourceConstants {
   const folder = mkdtempSync(join(tmpdir(), 'constants-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
@@ -15,7 +15,7 @@ function constantsOf(body: string, top = ''): SourceConstants {
   const imports = "import { chunk, LIMITS } from './library.js'"
   writeFileSync(location.file, `${imports}; ${top}\nrole({ handle(state, message, context) { ${body} } })`)
   writeFileSync(join(folder, 'library.ts'), LIBRARY)
-  return findConstants(usedByModel({ location }), (path) => (path.join() === 'batch' ? 50 : undefined))
+  return findConstants(usedByModel({ location }), (path) => ({ 'config,batch': 50, 'rules,most': 70 })[path.join()])
 }
 
 const sizesOf = (body: string, top?: string): string[] =>
@@ -28,6 +28,7 @@ test.for([
   ['state.rows.slice(state.start, state.start + 30)', '30 collection'],
   ['chunk(state.rows, 25)', '25 collection'],
   ['state.rows.take(context.config.batch)', '50 collection'],
+  ['state.rows.size >= context.rules.most', '70 collection'],
   ['const { config: { batch: most } } = context; state.rows.take(most)', '50 collection'],
   ['const { size } = state.rows; if (size + 1 > 2 * HALF) flush()', '64 collection', 'const HALF = 32'],
   ['Math.min(message.entries.length, 64)', '64 collection'],
@@ -50,6 +51,15 @@ test.for([
   ['a circular definition', 'var most = most + 20; send(most)'],
 ])('%s limits no size', ([, body]) => {
   expect(sizesOf(body!)).toEqual([])
+})
+
+test.for([
+  ['state.cache.size >= 20', 'cache'],
+  ['const { busy } = state; busy + 1 > 20', 'busy'],
+  ['state.sent.size + state.queued.size > 20', undefined],
+  ['state.rows.filter(isOld).size > 20', undefined],
+])('%s limits the field %s', ([body, key]) => {
+  expect(constantsOf(body!).sizes.find(({ value }) => value === 20)!.key).toBe(key)
 })
 
 test('the cap of a backoff is not taken for a count, although it depends on one', () => {

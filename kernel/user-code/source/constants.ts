@@ -16,9 +16,14 @@ import type { UsedCode } from './used-code.js'
  */
 export type Limited = 'collection' | 'counter' | 'unknown'
 
-export interface SizeConstant {
-  readonly value: number
+interface Limit {
   readonly limits: Limited
+  /** The key of the number or the collection with which it is compared, if there is only one. */
+  readonly key?: string
+}
+
+export interface SizeConstant extends Limit {
+  readonly value: number
   /** The expression at the place of its use, such as `BATCH_SIZE`. */
   readonly code: string
   readonly location: SourceLocation
@@ -45,9 +50,10 @@ export function findConstants(code: UsedCode, settingAt: SettingLookup): SourceC
   const sizes = constants.flatMap((node) => {
     const value = Math.abs(values.of(node))
     if (!Number.isInteger(value) || Number.isFinite(values.of(node.parent))) return []
-    const [field] = settingPathOf(node)
+    const [owner, name] = settingPathOf(node)
+    const field = owner === 'config' ? name : undefined
     const written = { code: code.chain.textOf(node), location: code.chain.locate(node), ...(field && { field }) }
-    return reader.limitedBy(node).map((limits) => ({ value, limits, ...written }))
+    return reader.limitedBy(node).map((limit) => ({ value, ...limit, ...written }))
   })
   return { sizes, largest: constants.reduce((most, node) => Math.max(most, values.of(node)), 0) }
 }
@@ -56,6 +62,9 @@ const lastKeyOf = (node: SyntaxNode): string | undefined => accessPathOf(node).a
 
 const isSize = (node: SyntaxNode): boolean =>
   /^(size|length)$/.test(lastKeyOf(node) ?? '') || (node.callee?.object !== undefined && calleeNameOf(node) === 'count')
+
+/** The key of a number, or of the collection whose size the expression is. */
+const measuredKeyOf = (node: SyntaxNode): string | undefined => accessPathOf(node).at(isSize(node) ? -2 : -1)
 
 class ConstantReader {
   /** The keys of the numbers to which the code adds one, and of those from which it subtracts one. */
@@ -71,46 +80,48 @@ class ConstantReader {
   }
 
   /** What the value of this expression limits, in each place to which it flows. */
-  limitedBy(node: SyntaxNode, calls = 0): Limited[] {
+  limitedBy(node: SyntaxNode, calls = 0): Limit[] {
     const { role, parent } = node
     const { operator = '' } = parent
     if (isSum(parent) || (parent.type === 'UnaryExpression' && operator === '-')) return this.limitedBy(parent, calls)
     if (role === 'AssignmentPattern.right') return this.#limitedThrough(parent.left!, calls)
     if (role === 'CallExpression.arguments') return this.#limitedByArgument(node, calls)
     // A countdown starts at its limit.
-    if (role === 'Property.value') return this.#falling.has(keyName(parent)) ? ['counter'] : []
+    if (role === 'Property.value') return this.#falling.has(keyName(parent)) ? [{ limits: 'counter' }] : []
     if (parent.type !== 'BinaryExpression') return []
     const bounded = this.#bounded(node, [parent.left!, parent.right!])
     if (/^[<>]=?$/.test(operator)) return bounded
     // Other numbers that are tested for equality or wrapped around are ids, codes and radixes.
     const mayBound = /^([!=]==?|&)$/.test(operator) || (operator === '%' && node === parent.right)
-    return mayBound ? bounded.filter((each) => each !== 'unknown') : []
+    return mayBound ? bounded.filter(({ limits }) => limits !== 'unknown') : []
   }
 
-  #limitedByArgument(argument: SyntaxNode, calls: number): Limited[] {
+  #limitedByArgument(argument: SyntaxNode, calls: number): Limit[] {
     const { callee, arguments: all } = argument.parent
     const name = calleeNameOf(argument.parent)
     if (callee!.object?.name === 'Math') return /^(min|max)$/.test(name) ? this.#bounded(argument, all!) : []
     const helpers = this.code.chain.definitionsOf(callee!).filter(isFunction)
-    if (helpers.length === 0) return CUTS.test(name) ? ['collection'] : []
+    if (helpers.length === 0) return CUTS.test(name) ? [{ limits: 'collection' }] : []
     return helpers.flatMap(({ params }) => {
       const parameter = params![all!.indexOf(argument)]
       return parameter === undefined ? [] : this.#limitedThrough(parameter.left ?? parameter, calls)
     })
   }
 
-  #limitedThrough(parameter: SyntaxNode, calls: number): Limited[] {
+  #limitedThrough(parameter: SyntaxNode, calls: number): Limit[] {
     return calls < CALLS_MAX ? referencesTo(parameter).flatMap((use) => this.limitedBy(use, calls + 1)) : []
   }
 
   /** What `limit` bounds among the operands of a comparison. If one of them reads the clock, it is a deadline, and bounds no size. */
-  #bounded(limit: SyntaxNode, operands: readonly SyntaxNode[]): Limited[] {
+  #bounded(limit: SyntaxNode, operands: readonly SyntaxNode[]): Limit[] {
     const terms = operands.flatMap((each) => termsOf(each))
     if (terms.some((term) => lastKeyOf(term) === 'now')) return []
     const others = terms.filter((term) => term !== limit && Number.isNaN(this.values.of(term)))
     if (others.length === 0) return []
-    if (others.some(isSize)) return ['collection']
-    return [others.some((term) => this.#rising.has(lastKeyOf(term))) ? 'counter' : 'unknown']
+    const keys = new Set(others.map(measuredKeyOf))
+    const [key] = keys.size === 1 ? keys : []
+    const isCounter = others.some((term) => this.#rising.has(lastKeyOf(term)))
+    return [{ limits: others.some(isSize) ? 'collection' : isCounter ? 'counter' : 'unknown', ...(key && { key }) }]
   }
 }
 

@@ -185,7 +185,8 @@ test('exhaust names a constant beyond its scope', async () => {
   const { code, stdout } = await exhaust('archives.ts/thousand')
   expect(code).toBe(0)
   expect(oneLine(stdout)).toMatch(/Not checked .*the limit MOST = 1000 \(\S*archives\.ts:\d+\)/)
-  expect((await exhaust('archives.ts/fullAndOld')).stdout).not.toContain('the limit')
+  expect((await exhaust('archives.ts/fullAndOld')).stdout).toContain('the limit FULL = 6')
+  expect((await exhaust(`archives.ts/fullAndOld --config {"records":5}`)).stdout).not.toContain('the limit')
 })
 
 test('a recovery that sends only one page of its backlog fails, and is not advised to declare its sends durable', async () => {
@@ -198,6 +199,25 @@ test('a recovery that sends only one page of its backlog fails, and is not advis
   expect(stdout).not.toContain('unsent: 0')
   const again = await shell(/^ *To check it there: (?:npx )?(.*)$/m.exec(stdout)![1]!, { cwd })
   expect(again.stdout).toContain('VIOLATED: every order is published')
+})
+
+test('the messages that one crash loses are folded, with the operations that sent them', async () => {
+  const cwd = projectWith('outboxes.ts')
+  const { stdout } = await quickly('check outboxes.ts/pageOfThirty --quick --workers 1 --no-database', { cwd })
+  const drops = stdout.match(/LOST in the crash/g)!
+  expect(drops.length).toBeLessThan(5)
+  expect(stdout).toMatch(/steps \d+–\d+: 2\d more rounds like step \d+,/)
+})
+
+test('a world fails with its counterexample although `fields` leaves out a field of the configuration', async () => {
+  const cwd = projectWith('outboxes.ts')
+  const file = join(cwd, 'outboxes.ts')
+  writeFileSync(file, readFileSync(file, 'utf8').replace('{ orders: 2 }', '{ orders: 2, region: 1 }'))
+  const { stdout, stderr } = await quickly('check outboxes.ts/pageOfTen --quick --workers 1 --no-database', { cwd })
+  expect(stderr).not.toContain('error:')
+  expect(stdout).toContain('VIOLATED: every order is published')
+  const changed = await quickly(['check', 'outboxes.ts/pageOfTen', '--config', '{"region":2}'], { cwd })
+  expect(changed.stderr).toContain("no field 'region'")
 })
 
 test('a merge of shards tries the same worlds', async () => {
