@@ -47,6 +47,34 @@ test.each(['check', 'exhaust'])(
   },
 )
 
+/** The receiver forgets its value in a crash. A shortest run drops its acknowledgement, since a second value would repair the loss. */
+const FORGETFUL = `
+import { finallyHolds, suite, vocabulary } from 'faultline'
+import { Record } from 'immutable'
+const { role, next, send, protocol } = vocabulary()
+const a = role({
+  reliable: true,
+  init: () => next(Record({})(), send('b', { type: 'put', n: 1 })),
+  receive: { ack: (state, { n }) => (n === 1 ? next(state, send('b', { type: 'put', n: 2 })) : next(state)) },
+})
+const b = role({
+  init: () => Record({ n: 0 })(),
+  receive: { put: (state, { n }) => next(state.set('n', n), send('a', { type: 'ack', n })) },
+})
+const pair = protocol({
+  name: 'pair', roles: { a, b }, cluster: () => ({ a: 1, b: 1 }), configs: { default: {} }, workload: () => [], faults: ${CRASH},
+})
+export const checks = suite(pair, [finallyHolds('b has a value', ({ nodes }) => nodes.b[0].n > 0)])`
+
+test.each(['check', 'exhaust'])(
+  '%s advises no outbox if a later crash does the harm without a loss',
+  async (command) => {
+    const { text } = await run(command, FORGETFUL)
+    expect(text).toMatch(/LOST in the crash.*also violated if a crash loses no message/)
+    expect(text).not.toContain('unsent: 0')
+  },
+)
+
 test.each(['check', 'exhaust'])('%s proves both repairs that the note names', async (command) => {
   const resent = await run(command, design(CRASH, '[publish()]'))
   expect(resent.code).toBe(0)
