@@ -44,7 +44,7 @@ export const isAdvice = ({ label }: Note): boolean => label === 'CHANGE' || labe
 export const describesSetup = ({ label }: Note): boolean => label === 'SETTINGS'
 
 /** Whether the note only helps to read the steps, so that a summary without room can do without it. */
-export const isReadingAid = ({ label }: Note): boolean => ['IGNORED', 'DIFFERS', 'CRASH'].includes(label)
+export const isReadingAid = ({ label }: Note): boolean => ['IGNORED', 'DIFFERS', 'CRASH', 'EXPECTED'].includes(label)
 
 /** Whether the note describes an event after the last step. */
 export const continuesSteps = ({ label }: Note): boolean => label === 'IGNORED'

@@ -32,7 +32,6 @@ export async function systemCheck(system: CitedSystem, { config, property }: Sel
     selection: { config: design.config, ...(selected !== undefined && { property: selected }) },
     note:
       `note: checking ${target} in the config ${design.config}, which represents ${design.title}.\n` +
-      (design.fixNote === undefined ? '' : `${design.fixNote}\n`) +
       `For the limits of that model, and what else can go wrong: ${faultlineCommand('list', system.name)}`,
   }
 }

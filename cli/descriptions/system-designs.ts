@@ -18,7 +18,7 @@ export interface SystemDesign {
   readonly bug?: string
   /** The title of the property that shows the anomaly which the source describes. Default: that of the first anomaly. */
   readonly property?: string
-  /** What the model's fix takes in the system, if the report cannot say it in the system's own settings. */
+  /** What the model's fix takes in the system, if the report cannot say it in the system's own settings. It ends the line `Fix`. */
   readonly fixNote?: string
   readonly source: string
 }
@@ -50,8 +50,7 @@ export const SYSTEM_DESIGNS: readonly SystemDesign[] = [
     model: 'upsert-sink',
     // Each batch is a transaction, so a late statement of a crashed writer is never committed.
     config: 'fenced',
-    fixNote:
-      'The sink has no setting for the fix: the table itself must compare versions, and keep those of deleted rows.',
+    fixNote: 'Debezium has no such setting: the table must compare versions, also of deleted rows.',
     source: 'Debezium documentation, "Debezium connector for JDBC": "Idempotent writes" and "Delete mode"',
   },
   {
@@ -82,8 +81,7 @@ export const SYSTEM_DESIGNS: readonly SystemDesign[] = [
     model: 'upsert-sink',
     // Readers ignore the unfinished commit of a crashed writer, and the next writer rolls it back.
     config: 'fenced-versions',
-    fixNote:
-      'In Hudi, the fix is a soft delete: an upsert that keeps the key and the ordering field, and nulls the rest.',
+    fixNote: 'In Hudi, use a soft delete: an upsert that nulls all but the key and the ordering field.',
     source: 'apache/hudi, DefaultHoodieRecordPayload and HoodieMergeHandle',
   },
   {
@@ -106,8 +104,7 @@ export const SYSTEM_DESIGNS: readonly SystemDesign[] = [
     title: "the leader election of Kubernetes' client-go",
     model: 'scheduler-lock',
     config: 'kubernetes-paused',
-    fixNote:
-      "client-go has no setting for the fix: make each of the leader's writes conditional, as on a resourceVersion.",
+    fixNote: "client-go has no such setting: make each of the leader's writes conditional, as on a resourceVersion.",
     source: 'kubernetes/client-go, leaderelection.go',
   },
   {
@@ -124,7 +121,7 @@ export const SYSTEM_DESIGNS: readonly SystemDesign[] = [
     model: 'semi-synchronous',
     config: 'asynchronous',
     property: WRITE_LOST,
-    fixNote: 'The fix also needs the semisynchronous plugins, and rpl_semi_sync_replica_enabled=ON on the replica.',
+    fixNote: 'MySQL also needs the plugins, and rpl_semi_sync_replica_enabled=ON on the replica.',
     source: MYSQL_SOURCE,
   },
   {

@@ -10,6 +10,7 @@ import { findTitle, renderTrace, type Trace } from '../../traces/index.js'
 import { count, escapeInvisible, LINES_AFTER_DIAGRAM_MAX } from '../../traces/render/index.js'
 import { lineCount } from './sole-failure.js'
 import type { Style } from './style.js'
+import { withSystemFix } from './system-fix.js'
 import { fitToWidth } from './wrap.js'
 
 /** The result of checking or searching one target. */
@@ -179,7 +180,7 @@ export class CounterexamplePrinter {
     const code = found.code?.get(this.#drawn!)
     const summary = render.summary && { ...render.summary, reservedLines: reservedLines(found.target) }
     const notes = counterexampleNotes(found, trace, found.advice?.get(this.#drawn!))
-    const text = renderTrace({ ...trace, code }, { ...render, summary }, notes)
+    const text = renderTrace({ ...trace, code }, { ...render, summary }, withSystemFix(notes, found.target, trace))
     const end = text.includes('\n\n') ? text.lastIndexOf('\n\n') + 2 : text.indexOf('\n') + 1
     return { diagram: text.slice(0, end), notes: text.slice(end) }
   }

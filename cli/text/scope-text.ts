@@ -294,7 +294,7 @@ function unsearchedStates(outcomes: readonly TargetOutcome[]): string[] {
 
 /** A search that hits its limit probes only some of its states for a run that can never become quiescent. */
 export const sampledProgress = (passes: readonly { readonly kind: string }[]): string[] =>
-  passes.some(isQuiescenceProperty) ? ['that runs can finish, except from a sample of states'] : []
+  passes.some(isQuiescenceProperty) ? ['whether a run can finish from every state'] : []
 
 export function uncheckedSettings(
   outcomes: readonly TargetOutcome[],

@@ -50,9 +50,11 @@ function basisText({ runs, changes }: ExplainOutput): string {
   const { all, tried, removing, rechecked } = changes!
   const extent = tried === all ? count(all, 'change') : `${withCommas(tried)} of ${count(all, 'change')}`
   const recheck = removing === 0 ? '' : `, and ${withCommas(rechecked)} of those got a full recheck`
+  const passes = removing === 0 ? 'none' : withCommas(removing)
+  const trials =
+    all === 0 ? '' : `, and from trying ${extent} of one expression: ${passes} made this run pass${recheck}`
   return (
     `These are hints, not fixes. They come from comparing ${withCommas(runs!.failing)} failing with ` +
-    `${count(runs!.passing, 'passing run')}, and from trying ${extent} of one expression: ` +
-    `${removing === 0 ? 'none' : withCommas(removing)} made this run pass${recheck}.`
+    `${count(runs!.passing, 'passing run')}${trials}.`
   )
 }

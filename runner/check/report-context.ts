@@ -13,6 +13,7 @@ export interface CheckContext
   extends Pick<SamplingPlan, 'seed' | 'depth' | 'runs' | 'scheduler'>,
     Partial<Pick<SamplingPlan, 'faults' | 'goal' | 'guided' | 'quick'>>,
     Pick<CheckPlan, 'checkFiles'>,
+    Pick<CheckFlags, 'property'>,
     Partial<Pick<CheckPlan, 'groups' | 'worlds'>> {
   /** Files that traces were written to, by outcome and property. Outcomes are added as they become final. */
   readonly files: ReadonlyMap<TargetOutcome, ReadonlyMap<string, string>>
@@ -22,17 +23,11 @@ export interface CheckContext
 
 export function checkContextOf(
   { sampling, isOverview, groups, checkFiles, worlds }: CheckPlan,
-  { expected }: CheckFlags,
+  { expected, property }: CheckFlags,
   files: CheckContext['files'],
 ): CheckContext {
-  return {
-    ...sampling,
-    groups,
-    checkFiles,
-    worlds,
-    files,
-    isByExpectation: isOverview || expected === true,
-  }
+  const isByExpectation = isOverview || expected === true
+  return { ...sampling, groups, checkFiles, worlds, files, isByExpectation, ...(property && { property }) }
 }
 
 /** The number of random runs that were planned for a target. */

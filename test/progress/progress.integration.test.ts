@@ -133,7 +133,7 @@ describe('a liveness goal that stays out of reach', () => {
     )
     const { properties } = await exhaust(suite(jobs({ counts: true }), [open]), { depth: 1 })
     expect(properties).toMatchObject([
-      { cause: 'limit', reason: 'no behaviour tested it before the limit of the search: up to 1 step' },
+      { cause: 'limit', reason: 'the search reached its limit before any run tested it: up to 1 step' },
     ])
   })
 })

@@ -49,7 +49,7 @@ function formatBound(
       : [`in any state within ${count(steps, 'step')}`]),
     ...(counterexampleSteps === undefined
       ? []
-      : [`within ${count(counterexampleSteps, 'step')} in the setting of this counterexample`]),
+      : [`within ${count(counterexampleSteps, 'step')} in this counterexample's scenario`]),
   ]
   return `no violation ${parts.join(', nor ')}${upTo === undefined ? '' : `, up to ${upTo}`}`
 }

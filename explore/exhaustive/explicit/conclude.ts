@@ -134,7 +134,7 @@ function livenessVerdict<T extends object>(
     report.end !== 'complete' &&
     (obligationTypeOf({ kind }) !== 'initial' || finding.nonVacuousStates > 0)
   )
-    return unknown('limit', `no behaviour tested it before the limit of the search: ${describeLimitHit(report)}`)
+    return unknown('limit', `the search reached its limit before any run tested it: ${describeLimitHit(report)}`)
   if (cutBy.length === 0 || (cut === undefined && vacuous !== undefined))
     return vacuous === undefined ? { ...common, verdict: 'valid' as const } : unknown('vacuous', vacuous)
   const bounds = describeBounds(report, cutBy)

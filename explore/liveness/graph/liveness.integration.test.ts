@@ -183,7 +183,7 @@ describe('bounds', () => {
     expect(verdict).toMatchObject({
       verdict: 'unknown',
       cause: 'limit',
-      reason: 'no behaviour tested it before the limit of the search: up to 1 step',
+      reason: 'the search reached its limit before any run tested it: up to 1 step',
     })
   })
 

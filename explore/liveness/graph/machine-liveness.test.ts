@@ -81,7 +81,7 @@ test('a bounded search reports its unexpanded states, and its limit if no obliga
   expect(verdictOf(goesTo(5, { weak: ['Go(right)'], strong: ['Go(right)'] }), { limits: { depth: 1 } })).toMatchObject({
     verdict: 'unknown',
     cause: 'limit',
-    reason: 'no behaviour tested it before the limit of the search: up to 1 step',
+    reason: 'the search reached its limit before any run tested it: up to 1 step',
   })
   const some = eventually<View>('moves', ({ at }) => at === 3 || at === 0, { fairness: { weak: ['Go(left)'] } })
   expect(verdictOf(some, { limits: { depth: 1 } })).toMatchObject({

@@ -3,6 +3,7 @@
  * smaller scope, or a check with more effort. A suggestion should be able to finish. So a search of all states is not
  * suggested if the check's own search hit its limit while its levels were still growing fast (`isGrowing`).
  */
+import { shellCommand } from '../../platform/shell-command.js'
 import { RUNS_DEFAULT } from '../options.js'
 import type { CheckContext } from '../report-context.js'
 import type { TargetOutcome } from '../target-outcome.js'
@@ -42,15 +43,19 @@ export function proofStep(outcome: TargetOutcome, context: CheckContext): NextSt
 
 /** More runs and larger searches, for a configuration that no command is likely to prove. */
 export function effortStep(outcome: TargetOutcome, context: CheckContext): NextStep | undefined {
-  const { faults, runs } = context
+  const { faults, runs, property = [] } = context
   const { target, hasEndedQuickly } = outcome
   const isUnproved = unprovedPasses(outcome).length > 0 || Boolean(outcome.unfinishedLiveness?.length)
   if (target.caughtBy !== null || !isUnproved || runs > RUNS_DEFAULT) return undefined
   const command = commandInSetting('check', target, faults)
+  // The other properties may have known violations, which would look like a failure of the selected ones.
+  const selected = [property].flat().flatMap((name) => ['--property', name])
+  const selection = selected.length === 0 ? '' : ` ${shellCommand(selected)}`
   const basis = context.isByExpectation ? ' --expected' : ''
   if (hasEndedQuickly)
-    return { purpose: 'a full check', command: (commandForFiles(target, context) ?? command) + basis }
-  return runs === RUNS_DEFAULT ? { purpose: 'ten times the effort', command: `${command} --thorough` } : undefined
+    return { purpose: 'a full check', command: (commandForFiles(target, context) ?? command) + selection + basis }
+  if (runs !== RUNS_DEFAULT) return undefined
+  return { purpose: 'ten times the effort', command: `${command}${selection} --thorough` }
 }
 
 /** Liveness is searched explicitly and without reductions, so the command is given only where the states are known to be few enough. */

@@ -95,6 +95,7 @@ export const LISTED_ANOMALIES: readonly ListedAnomaly[] = [
       'double-processing',
       'double-counting',
       'double-charge',
+      'exactly-once',
     ],
     definition: 'One request or record takes effect twice.',
     checks: [
@@ -147,7 +148,7 @@ export const LISTED_ANOMALIES: readonly ListedAnomaly[] = [
   },
   {
     name: 'read-skew',
-    aliases: ['A5A', 'fractured-read', 'torn-read'],
+    aliases: ['A5A', 'fractured-read', 'torn-read', 'non-repeatable-read'],
     definition: 'A transaction sees some writes of another, but not all.',
     checks: [
       ['citus', 'concurrent-reader', 'read-atomic'],

@@ -57,5 +57,5 @@ test('the steps to an error name their choices', async () => {
 
 test.each(['check --runs 20', 'exhaust'])('%s says that a limited search samples progress', async (command) => {
   const { stdout } = await quickly(`${command} ${treeWith('')} --states 50 --no-database`)
-  expect(stdout.replace(/\s+/g, ' ')).toContain('that runs can finish, except from a sample of states')
+  expect(stdout.replace(/\s+/g, ' ')).toContain('whether a run can finish from every state')
 })

@@ -30,6 +30,23 @@ test.each([
   expect(stdout).toMatch(new RegExp(`VIOLATED.*${property}`))
 })
 
+test.each([
+  ['mysql', 'rpl_semi_sync_replica_enabled=ON'],
+  ['debezium', 'Debezium has no such setting'],
+  ['upsert-sink --config fenced-versions', 'In Hudi, use a soft delete'],
+])('the fix of %s says what it takes there, within twelve lines of the diagram', async (words, advice) => {
+  const { stdout } = await quickly(`check ${words} --quick`, { cwd: folder() })
+  expect(flowed(stdout)).toMatch(new RegExp(`Fix: .*${advice}`))
+  const lines = stdout.trimEnd().split('\n')
+  expect(lines.length - lines.indexOf('', lines.indexOf('') + 1)).toBeLessThanOrEqual(12)
+})
+
+test('the full check that a report suggests keeps the selected property', async () => {
+  const selection = 'quorum-store --config abd --property read-your-writes'
+  const { stdout } = await quickly(`check ${selection} --quick`, { cwd: folder() })
+  expect(stdout).toContain(`a full check: faultline check ${selection}`)
+})
+
 test("a system's settings are left to --verbose", async () => {
   expect(await listed('mysql')).not.toContain('sync_binlog')
   expect(await listed('mysql --verbose')).toContain('sync_binlog')
