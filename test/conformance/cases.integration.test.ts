@@ -19,12 +19,17 @@ const CASES_IN_EVERY_RUN = [
   'migration-uses-app-connection',
 ]
 
+const WITH_ONE_TIMEOUT = 'check text.check.ts --runs 20 --workers 1 --bounds {"timeout":1}'
+
 /** The cases whose table has an answer that is no longer right, with the present one. */
 const CHANGED_ANSWERS: Readonly<Record<string, Partial<Case>>> = {
   // The mistake that the warning names now makes the verdict unknown.
   'inputs-liveness/set-compared-by-operator': { exitCodes: [2], pattern: '[Ww]arning' },
   // If nothing has passed, only a verbose report says what was checked.
   'inputs-effort/rounds-after-violation': { command: 'check model.ts --workers 1 --verbose' },
+  // Their property holds only for one timeout, and a violation with raised bounds now counts. A bound that is given is not raised.
+  'inputs-libraries/many-actions': { command: WITH_ONE_TIMEOUT },
+  'inputs-libraries/recover-without-crashes': { command: WITH_ONE_TIMEOUT },
 }
 
 const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
