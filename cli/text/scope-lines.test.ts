@@ -39,7 +39,7 @@ test('says when the largest numbers come from different configurations', () => {
 
 test('gives the predefined operations and the quorums, and repeats no number of the sentence', () => {
   expect(scopeOf(quorumStore, 'write-all')).toEqual([
-    '3 replicas, 1 client that runs only 2 predefined operations; at most 1 duplicated message',
+    '3 replicas, 1 client that runs one workload of 2 operations; at most 1 duplicated message',
     'readQuorum=1, writeQuorum=3, versions=asked, reads=plain',
   ])
 })
@@ -68,7 +68,7 @@ test('tells settings from budgets, nodes and operations by their use, whatever t
     { cluster: ({ a }) => ({ node: a }), faults: ({ b }) => ({ crash: b.c }), workload: ({ e }) => e },
   )
   expect(scopeOf(protocol, 'only')).toEqual([
-    '3 nodes, 1 client that runs only 1 predefined operation; at most 1 crash',
+    '3 nodes, 1 client that runs one workload of 1 operation; at most 1 crash',
     'b={"d":1}, faults=1, clients=["x"], timeouts=3',
   ])
 })

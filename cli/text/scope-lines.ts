@@ -69,13 +69,13 @@ function scopeSentence(known: readonly CoveredCluster[]): string {
   return `${narrower.size > 0 ? 'up to ' : ''}${parties}; ${events}${caveat}`
 }
 
-/** Says which workloads were covered. Examples: `2 clients that run only 4 predefined operations`, `1 client that runs any of 8 workloads`. */
+/** Says which workloads were covered. Examples: `2 clients that run one workload of 4 operations`, `1 client that runs any of 8 workloads`. */
 function clientsText(clients: number, known: readonly CoveredCluster[]): string {
   const subject = `${count(clients, 'client')} that ${clients === 1 ? 'runs' : 'run'}`
   const sizes = [...new Set(known.map(({ cluster }) => cluster.clients.flat().length))]
   const open = known.filter(({ cluster }) => cluster.isOpen)
   if (open.length === 0)
-    return `${subject} only ${sizes.length === 1 ? count(sizes[0]!, 'predefined operation') : 'predefined operations'}`
+    return `${subject} ${sizes.length === 1 ? `one workload of ${count(sizes[0]!, 'operation')}` : 'only predefined operations'}`
   const counts = [...new Set(open.map(({ cluster }) => workloadCountOf(cluster)))]
   const workloads = `${subject} any of ${counts.length > 1 ? 'up to ' : ''}${workloadsText(Math.max(...counts))}`
   if (open.length === known.length)
