@@ -22,7 +22,7 @@ test('leaves the results unchanged, and logs the command', async () => {
   }
 })
 
-test('an error shows its line in the model file, and source-mapped internal frames', async () => {
+test('an error shows its line in the model file', async () => {
   const cwd = folder()
   const lines = [
     'interface Unused {',
@@ -38,10 +38,15 @@ test('an error shows its line in the model file, and source-mapped internal fram
   expect({ code, stdout }).toEqual({ code: 254, stdout: '' })
   expect(stderr).toMatch(/at early \(.*model\.ts:5:9\)/)
   expect(stderr).toMatch(/^error: .*model\.ts cannot be loaded: too early\n {2}at early \(.*model\.ts:5:9\)$/m)
-  const frames = [...stderr.matchAll(/at async (\w+) \(((?:api|runner)\/[\w/-]+\.ts):(\d+)\)/g)]
-  expect(frames.map(([, name]) => name)).toEqual(expect.arrayContaining(['importFile', 'loadSuites']))
-  for (const [frame, , file, line] of frames)
-    expect(readFileSync(join(REPOSITORY, file!), 'utf8').split('\n')[Number(line) - 1], frame).toMatch(/await/)
+})
+
+test('the internal frames of an error are source-mapped', async () => {
+  const cwd = folder()
+  const source = "import { vocabulary } from 'faultline'\nvocabulary().protocol({ name: 'empty' })"
+  writeFileSync(join(cwd, 'model.ts'), source)
+  const { stderr } = await quickly('list model.ts --verbose', { cwd })
+  const [, file, line] = /at checkProtocol \(kernel\/\S+\.ts:\d+\)\s+at \S+ \((kernel\/\S+\.ts):(\d+)\)/.exec(stderr)!
+  expect(readFileSync(join(REPOSITORY, file!), 'utf8').split('\n')[Number(line) - 1]).toContain('checkProtocol(')
 })
 
 test('an internal error is source-mapped even without --verbose', async () => {

@@ -20,7 +20,7 @@ test('the usual name of a family works in every command that takes a protocol', 
   ] as const)
     expect((await quickly(command, { cwd })).stdout, command).toMatch(expected)
   await expectRefused('systems saga', /faultline check order-saga/)
-  await expectRefused('list lww-register', /did you mean multi-leader\?/)
+  await expectRefused('check lww-register', /did you mean multi-leader\?/)
   await expectRefused('check quorum-replication', /did you mean quorum-store\?/)
   await expectRefused('init other --from saga-pattern', /did you mean order-saga\?/)
   await expectRefused('check raft-leas', /did you mean raft-lease\?/)

@@ -63,7 +63,7 @@ test('a run that stutters forever is a counterexample with an empty cycle', asyn
     { verdict: 'invalid', counterexample: { length: 6, minimality: 'shortest', lasso: { stem: 6, cycle: 0 } } },
   ])
   expect(Object.keys(filesIn(cwd)).filter((file) => file.startsWith('.faultline'))).toHaveLength(1)
-  expect(bounded.stdout).toMatch(/a ping arrives +eventually +unknown: .*limit of the search: up to 1 step/)
+  expect(bounded.stdout).toMatch(/a ping arrives +eventually +unknown: .*before any run tested it: up to 1 step/)
 })
 
 test('check searches for lassos, and states the bounds of a pass', async () => {
