@@ -1,5 +1,5 @@
 /** The results of the tests that share a check, and of those that a filter selects, in a run of Vitest. */
-import { writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { createLinkedProject, vitest } from './cli/docs-project.js'
@@ -41,8 +41,8 @@ interface Result {
 async function resultsUnder(...filter: string[]): Promise<Result[]> {
   const cwd = createLinkedProject()
   writeFileSync(join(cwd, 'shared.test.js'), SUITES)
-  const { stdout } = await vitest(cwd, '--reporter=json', ...filter)
-  return JSON.parse(stdout).testResults[0].assertionResults
+  await vitest(cwd, '--reporter=json', '--outputFile=results.json', ...filter)
+  return JSON.parse(readFileSync(join(cwd, 'results.json'), 'utf8')).testResults[0].assertionResults
 }
 
 const lineOf = ({ status, fullName }: Result): string => `${status} ${fullName}`
