@@ -59,11 +59,7 @@ test('the report shows one event per line, and the seed and path', async () => {
   await expect(run).rejects.toThrow(
     /Counterexample: \[two-phase-commit\/impatient-participant, \d+ steps:\n {2}1\. \{"type":"invoke"/,
   )
-  try {
-    run()
-  } catch (error) {
-    expect(String(error).length).toBeLessThan(5000)
-  }
+  await expect(run).rejects.toSatisfy((error) => String(error).length < 5000)
 })
 
 test.each(protocols)('%s: generated and shrunk runs replay exactly', async (_, protocol) => {

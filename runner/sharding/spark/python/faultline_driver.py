@@ -79,7 +79,7 @@ def list_files(context: SparkContext, paths: list[str]) -> Iterator[str]:
                 yield location_of(status.getPath().toUri().toString())
 
 
-def read_rows(spark: SparkSession, request: Json) -> tuple["RDD[bytes]", Json]:
+def read_rows(spark: SparkSession, request: Json) -> tuple[RDD[bytes], Json]:
     """Returns each row as JSON text, and what the plan needs to know about the files."""
     paths = request["paths"]
     files = spark.read.format("binaryFile").options(recursiveFileLookup="true", **STRICT).load(paths).inputFiles()
@@ -98,7 +98,7 @@ def read_rows(spark: SparkSession, request: Json) -> tuple["RDD[bytes]", Json]:
     return bytes_of(table, spark.sparkContext), {"isOneFile": kinds == {"jsonl"} and len(files) == 1, "unread": unread}
 
 
-def bytes_of(table: DataFrame, context: SparkContext) -> "RDD[bytes]":
+def bytes_of(table: DataFrame, context: SparkContext) -> RDD[bytes]:
     """Returns the only column. `table.rdd` would build a Python `Row` for each value, which dominates the run."""
     jvm: Any = context._jvm
     frame: Any = table.select(table[0].cast("binary"))._jdf
@@ -138,10 +138,10 @@ def run_history(spark: SparkSession, runtime: Runtime, request: Json) -> Iterato
     context, options = spark.sparkContext, request["options"]
     rows, listing = read_rows(spark, request)
 
-    def split(by_key: bool) -> "RDD[Chunk]":
+    def split(by_key: bool) -> RDD[Chunk]:
         return rows.mapPartitionsWithIndex(partial(executor.split_rows, runtime, by_key))
 
-    def check(chunks: "RDD[Chunk]", partitions: int, job: Json) -> list[Json]:
+    def check(chunks: RDD[Chunk], partitions: int, job: Json) -> list[Json]:
         grouped = chunks.repartitionAndSortWithinPartitions(partitions, hash_of_key)
         return grouped.mapPartitions(partial(executor.check_keys, runtime, job, options)).collect()
 
