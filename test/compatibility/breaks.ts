@@ -44,5 +44,9 @@ export const BREAKS: readonly Break[] = [
       ],
     ],
   },
+  {
+    upgrade: 'State the limits that your design assumes',
+    edits: [['docs/searching/scenarios.md', 'wide.ts', '  scenarios: {', '  worlds: false,\n  scenarios: {']],
+  },
   { upgrade: 'Read `proved` instead of `complete`', facts: { 'field check .targets[].complete': null } },
 ]

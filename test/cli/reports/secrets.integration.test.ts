@@ -157,7 +157,7 @@ test.each([
   await run(`${CHECK} --html out/page.html --report out/pages --no-source`, 1)
   await run('exhaust model.ts --workers 1 --no-database --html out/space.html --no-source', 1)
   await run('show TRACE --html out/shown.html --no-source', 0)
-  await run('show TRACE --html whole/shown.html', 0)
+  await run('show TRACE --html whole/shown.html --embed-data', 0)
   const [bare, whole] = [textIn('out'), textIn('whole')]
   expect(parts.filter((part) => bare.includes(part))).toEqual([])
   expect(parts.filter((part) => whole.includes(part))).toEqual(parts)

@@ -102,7 +102,7 @@ test('only --verbose says how to give up a guarantee, and then on one line, even
 })
 
 test.for([
-  ['check kafka --bail', 'Fix: Set acks=all'],
+  ['check kafka --bail', 'min.insync.replicas=2 (now 1), acks=all (now 1)'],
   ['check mysql', 'try it: faultline check'],
   ['exhaust semi-synchronous --config asynchronous', 'Expected of this configuration'],
   ['check raft/reads-without-asking --quick', 'Fix: Commit an entry'],
