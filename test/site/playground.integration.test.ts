@@ -285,7 +285,8 @@ describe('a link', { tags: ['long'] }, () => {
     await page.getByRole('button', { name: 'Copied' }).waitFor()
     const other = await opened(await page.evaluate(() => navigator.clipboard.readText()))
     await untilReady(other.page)
-    expect((await press(other.page, 'Check')).report).toMatch(/moins de 2 – ✓.*seed 7/s)
+    expect(await other.page.getByLabel('Options').inputValue()).toBe('--seed 7')
+    expect((await press(other.page, 'Check')).report).toContain('VIOLATED: moins de 2 – ✓')
   })
 
   test('that is damaged or too long is refused', async () => {

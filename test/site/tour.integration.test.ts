@@ -18,6 +18,10 @@ beforeAll(async () => void (await builtSite()), 900_000)
 const comparable = (report: string): string =>
   report.replace(/^(again|lines to look at): .*\n/gm, '').replace(/, in [\d.]+ s\b/g, '')
 
+/** Without the lines on files, a failing report may have room for the properties that passed, in place of a pointer to them. */
+const withoutPasses = (report: string): string =>
+  report.replace(/^ {2}✓ .*?\n\n/ms, '').replace(/^ {2}--verbose lists the results .*\n/m, '')
+
 async function commandLine(command: string, file: string, source: string) {
   const cwd = folder()
   writeFileSync(join(cwd, file), source)
@@ -43,7 +47,7 @@ test.each(tourModels())('$file has the results of the command line, before and a
   const broken = await commandLine('check', file, source)
   const found = await press(playground, 'Check')
   expect([found.status, broken.code]).toEqual(['failed', 1])
-  expect(comparable(found.report)).toBe(broken.report)
+  expect(withoutPasses(comparable(found.report))).toBe(withoutPasses(broken.report))
   expect([await downloadTrace(playground)]).toEqual(broken.traces)
   const steps = JSON.parse(broken.traces[0]!).steps.length
   await playground.frameLocator('#diagram iframe').getByText(`step ${steps} of ${steps}`).waitFor()
