@@ -104,7 +104,10 @@ export function failsToo(
   return found !== undefined && found.property === property
 }
 
-/** Makes one run of each kind. Their work is not counted, so that they displace no world; each has the limit of the world's other runs. */
+/**
+ * Makes one run with a fault at the peak of the backlog, and one with a fault after its delivery. Their work is not charged to the
+ * budget of the worlds, so they displace no world.
+ */
 function failureAfterBacklog(runs: WorldRuns, seed: number): NumberedFailure | undefined {
   const makeRun = (): NumberedFailure | undefined => runs.sample(seed, runs.work + 1)
   return makeRun() ?? makeRun()
