@@ -20,6 +20,7 @@ export interface RoleTable {
   durable?: string[]
   reliable?: boolean
   buffered?: boolean
+  durableSends?: boolean
   healthChecks?: string[]
   runtime?: {
     allows(event: string, state: unknown): boolean

@@ -27,7 +27,7 @@ export type VariantPatch<V extends VocabularyShape, R, Base = R> = {
 } & { readonly rules?: Partial<RulesOf<V>> }
 
 type RolePatch<V extends VocabularyShape, S, Result> = Readonly<
-  Pick<RoleDefinition<V, S>, 'durable' | 'buffered' | 'obsolete'>
+  Pick<RoleDefinition<V, S>, 'durable' | 'buffered' | 'durableSends' | 'obsolete'>
 > & {
   readonly init?: RoleDefinition<V, Result>['init']
   readonly recover?: (state: S, context: Context<V>) => NextOrChoose<Result>

@@ -11,7 +11,7 @@ import type { Additions } from './variant-types.js'
 const TABLES = ['invoke', 'receive', 'timeout'] as const
 type Table = (typeof TABLES)[number]
 /** Entries that every role has, if only by default. */
-const COMMON = ['init', 'durable', 'buffered', 'recover', 'obsolete']
+const COMMON = ['init', 'durable', 'buffered', 'durableSends', 'recover', 'obsolete']
 const ADDITIONS = optionNames<Additions>({ state: 0, messages: 0, timers: 0 })
 
 const isTable = (key: string): key is Table => TABLES.includes(key as Table)

@@ -166,6 +166,8 @@ export interface RoleDefinition<V extends VocabularyShape, S> {
   durable?: readonly FieldOf<NoInfer<S>>[]
   /** Durable fields reach the disk only at the next `sync()`. The `unsynced` fault loses later writes. */
   buffered?: true
+  /** Messages are stored with the writes of the step that sends them, as in an outbox, so a crash of this node loses none. */
+  durableSends?: boolean
   /** The message types that a node still handles during a `gray` failure. */
   healthChecks?: readonly MessageOf<V>['type'][]
   /** A system outside the protocol's fault model (a broker, a database): it never crashes. */
@@ -219,6 +221,7 @@ export interface ErasedRole {
   readonly init: ErasedHandler
   readonly durable?: readonly string[]
   readonly buffered?: true
+  readonly durableSends?: boolean
   readonly healthChecks?: readonly string[]
   readonly reliable?: boolean
   readonly symmetric?: true

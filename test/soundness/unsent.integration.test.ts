@@ -5,6 +5,7 @@ import { exhaust, replay } from '../../api/index.js'
 import { searchOf } from '../../explore/exhaustive/index.js'
 import { EVENT, KINDS } from '../../kernel/base/events/index.js'
 import { type AnyProtocol, type AnyView, type Faults, type Network, vocabulary } from '../../kernel/index.js'
+import { withDurableSends } from '../../kernel/internal.js'
 import { always, eventually, everyStep, finallyHolds, suite } from '../../properties/index.js'
 import { exportNames, exportTrace } from '../../traces/export/index.js'
 import { erased } from '../protocols.js'
@@ -85,6 +86,14 @@ describe.each(
   testAgreement(burst({ types: ['a', 'b', 'a'], network, resends: true }), KINDS[EVENT.drop]!, faults),
 )
 
+describe.each([{}, { order: 'fifo' }] as const)('with durable sends of the only sender, on %j', (network) =>
+  testAgreement(withDurableSends(burst({ types: ['a', 'b'], network, resends: true }), 'sender'), KINDS[EVENT.crash]!, {
+    crash: 1,
+    restart: 1,
+    unsent: Infinity,
+  }),
+)
+
 test.each([
   [{}, ['', 'a', 'ab', 'b', 'ba']],
   [{ order: 'fifo' }, ['', 'a', 'ab']],
@@ -102,6 +111,16 @@ test.each([
 const arrives = finallyHolds<AnyView>('arrives', (view) => !hasSent(view) || gotIn(view) !== '')
 
 describe.each(['breadth-first', 'depth-first', 'symbolic'] as const)('%s search', (search) => {
+  test.each([
+    ['sender', 'valid'],
+    ['server', 'invalid'],
+  ])('durable sends protect only the messages of their role: with those of %s, %s', async (name, verdict) => {
+    const subject = withDurableSends(burst({ types: ['a'], faults: { crash: 1, restart: 1 } }), name)
+    const { properties, assumptions } = await exhaust(suiteOf(subject, arrives), { search, workers: 1 })
+    expect(properties[0]!.verdict).toBe(verdict)
+    expect(assumptions).toContainEqual({ kind: 'durable-senders', of: [name] })
+  })
+
   test.each([
     [1, 'valid'],
     [2, 'invalid'],

@@ -1,5 +1,5 @@
 /** Finds the ways in which a scenario demands less of a design than another one. */
-import { BUDGETS } from '../../../kernel/base/events/index.js'
+import { BUDGETS, canStopNodes, hasFaultThat } from '../../../kernel/base/events/index.js'
 import type { Cluster } from '../../../kernel/system/index.js'
 import { workloadCountOf } from '../../../kernel/system/workload/index.js'
 
@@ -32,7 +32,9 @@ function ofRoles(own: Cluster, original: Cluster): (string | false)[] {
     const now = own.nodes.filter(({ role }) => isMember(role))
     const before = original.nodes.filter(({ role }) => isMember(role))
     if (now.length < before.length) return `fewer nodes of ${name}`
-    return countFallible(now) < countFallible(before) && `a reliable ${name}`
+    if (countFallible(now) < countFallible(before)) return `a reliable ${name}`
+    const losesSends = canStopNodes(original.budgets) && hasFaultThat(original.budgets, 'drops')
+    return losesSends && countLosingSends(now) < countLosingSends(before) && `durable sends of ${name}`
   }
   const missing = roles.filter((role) => !has(own, role))
   return [
@@ -42,6 +44,9 @@ function ofRoles(own: Cluster, original: Cluster): (string | false)[] {
 }
 
 const countFallible = (nodes: Cluster['nodes']): number => nodes.filter(({ definition }) => !definition.reliable).length
+
+const countLosingSends = (nodes: Cluster['nodes']): number =>
+  countFallible(nodes.filter(({ definition }) => !definition.durableSends))
 
 function ofClock({ clock }: Cluster, { clock: original }: Cluster): (string | false)[] {
   if (clock === null || original === null) return []

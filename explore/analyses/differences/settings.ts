@@ -16,14 +16,10 @@ function settingsText({ name: model, definition }: AnyProtocol, name: string, fi
   const config = definition.configs[name]!
   const { cluster, workload, faults, bounds, network, clock, byzantine } = definition
   const options = { cluster, workload, faults, bounds, network, clock, byzantine }
-  const roles = Object.entries(definition.roles).map(
-    ([
-      role,
-      {
-        definition: { reliable, buffered },
-      },
-    ]) => [role, [reliable === true, buffered === true]],
-  )
+  const roles = Object.entries(definition.roles).map(([name, { definition: role }]) => [
+    name,
+    [role.reliable, role.buffered, role.durableSends].map(Boolean),
+  ])
   const settings = [
     fields.map((field) => Reflect.get(config, field) ?? null),
     Object.entries(options).map(([name, option]) => perConfig(model, name, option, config) ?? null),

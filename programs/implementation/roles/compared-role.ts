@@ -43,7 +43,16 @@ type ModelHandler = (state: ModelState, ...args: unknown[]) => unknown
 export type ExpectedValue = (state: ModelState, context: HostContext) => Json
 
 export function comparedRoleOf(role: RoleSetting, expectedValue: ExpectedValue): ErasedRole {
-  const { invoke = {}, receive = {}, timeout = {}, recover, durable = [], reliable, healthChecks } = role.model
+  const {
+    invoke = {},
+    receive = {},
+    timeout = {},
+    recover,
+    durable = [],
+    reliable,
+    durableSends,
+    healthChecks,
+  } = role.model
   const lockstep = new Lockstep(role, expectedValue)
   const onInvoke = (f: string) => (state: HostedState, operation: ClientOperation, context: HostContext) =>
     lockstep.step(state, invoke[f] as ModelHandler, [operation], context, invokeInput(operation))
@@ -75,6 +84,7 @@ export function comparedRoleOf(role: RoleSetting, expectedValue: ExpectedValue):
     durable: [...durable, ...DURABLE_BOOKKEEPING_FIELDS],
     hidden: BOOKKEEPING_FIELDS,
     ...(reliable && { reliable }),
+    ...(durableSends && { durableSends }),
     ...(healthChecks && { healthChecks }),
   }
 }

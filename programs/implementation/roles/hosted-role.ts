@@ -72,7 +72,7 @@ class MappingCaches {
 }
 
 export function hostedRoleOf(role: RoleSetting, mapping: ErasedMapping): ErasedRole {
-  const { invoke = {}, timeout = {}, reliable, healthChecks } = role.model
+  const { invoke = {}, timeout = {}, reliable, durableSends, healthChecks } = role.model
   const handlers = new HostedHandlers(role, mapping)
   const onTimeout = (name: string) => (state: HostedState, second: unknown, third?: HostContext) =>
     third === undefined
@@ -88,6 +88,7 @@ export function hostedRoleOf(role: RoleSetting, mapping: ErasedMapping): ErasedR
     durable: handlers.durable,
     hidden: BOOKKEEPING_FIELDS,
     ...(reliable && { reliable }),
+    ...(durableSends && { durableSends }),
     ...(healthChecks && { healthChecks }),
   }
 }

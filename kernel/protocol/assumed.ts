@@ -1,0 +1,19 @@
+/** Derives a protocol that states one more assumption, so that a check can try a piece of advice before it gives it. */
+import type { AnyProtocol, ErasedProtocol } from './protocol.js'
+import { baseOf, markExtended, registerVariant } from './provenance.js'
+
+/** The result has the name of `protocol`, and is a variant of the same base. */
+function withOptions(protocol: AnyProtocol, options: Partial<ErasedProtocol>): AnyProtocol {
+  const derived = { ...protocol, definition: { ...protocol.definition, ...options } }
+  const base = baseOf(protocol)
+  if (base !== undefined) registerVariant(derived, base)
+  return derived
+}
+
+/** Returns the protocol with `durableSends: true` on one of its roles. */
+export function withDurableSends(protocol: AnyProtocol, name: string): AnyProtocol {
+  const { roles } = protocol.definition
+  const role = roles[name]!
+  const durable = markExtended({ ...role, definition: { ...role.definition, durableSends: true } }, role)
+  return withOptions(protocol, { roles: { ...roles, [name]: durable } })
+}
