@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { defineConfig } from 'vitest/config'
 import { boundImports } from './test/bound-imports.js'
 import { slowestFilesReporter } from './test/slowest-files.js'
@@ -7,7 +7,7 @@ import { isThorough } from './test/thorough.js'
 import { V8_FLAGS } from './test/v8-flags.js'
 import { GroupSequencer, groupedForks } from './test/worker-groups.js'
 
-const at = (path: string) => fileURLToPath(new URL(path, import.meta.url))
+const at = (path: string) => join(import.meta.dirname, path)
 const paths: Record<string, [string]> = JSON.parse(readFileSync(at('tsconfig.json'), 'utf8')).compilerOptions.paths
 const slowestFiles = Number(process.env.FAULTLINE_SLOWEST_FILES ?? 0)
 

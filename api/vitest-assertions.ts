@@ -2,7 +2,7 @@
 
 import { relative } from 'node:path'
 import { expect } from 'vitest'
-import { escapePattern, maskError, maskText } from '../kernel/base/secrets/index.js'
+import { maskError, maskText } from '../kernel/base/secrets/index.js'
 import { declarationOf } from '../kernel/guards/index.js'
 import { isAssertionsProperty } from '../properties/internal.js'
 import { codeOfTrace } from '../runner/causes/index.js'
@@ -200,8 +200,10 @@ async function checkCommandOn({ name, suite, reference: { file } }: Target, word
 
 function rerunTestCommand(): string {
   const { testPath = '', currentTestName = '' } = expect.getState()
+  // The user reads this command, and `RegExp.escape` would write each space as \x20.
+  const literal = currentTestName.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
   // Vitest 5 matches names with ' > ' between their parts, earlier versions with a space.
-  const pattern = escapePattern(currentTestName).replaceAll(' > ', '( >)? ')
+  const pattern = literal.replaceAll(' > ', '( >)? ')
   const command = shellCommand(['npx', 'vitest', 'run', relative('.', testPath), '-t', pattern])
   return `${command}\n(\`npx faultline check\` finds suites that a file exports: move this one to a file of its own, or name that with testSuite(suite, { file }))`
 }

@@ -3,7 +3,6 @@
  * line makes it: it works in rounds, and ends at a violation of the contract. If only some run, each configuration, each
  * planted bug and the worlds get a check of their own, so that nothing else is searched or can end their work.
  */
-import { getOrInsert } from '../kernel/base/index.js'
 import { protocolName } from '../kernel/index.js'
 import type { Suite } from '../properties/index.js'
 import { propertiesAndScriptsFor } from '../properties/internal.js'
@@ -67,7 +66,7 @@ export class SuiteChecks {
       outcome.target.caughtBy === null && outcome.target.config === config && !isBeyond(outcome)
     const outcomes = this.hasSharedCheck
       ? [...this.outcomes, ...this.failuresBeyond]
-      : await getOrInsert(this.#separate, config, () => this.#checkAlone(this.#name, { config }))
+      : await this.#separate.getOrInsertComputed(config, () => this.#checkAlone(this.#name, { config }))
     const raised = outcomes.find(({ target }) => target.raised?.config === config)
     return { outcome: outcomes.find(isOwn)!, raised }
   }

@@ -3,11 +3,10 @@ import { execFileSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { digestOfSources } from '../tools/sources.mjs'
 import { withLock } from './lock.mjs'
 
-const root = fileURLToPath(new URL('..', import.meta.url))
+const root = join(import.meta.dirname, '..')
 const site = join(root, 'site')
 const dist = join(site, 'dist')
 /** .vitepress/config.ts puts the pages, the list of published files and its output here. */

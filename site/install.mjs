@@ -2,9 +2,8 @@
 import { execSync } from 'node:child_process'
 import { copyFileSync, existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 
-const site = fileURLToPath(new URL('.', import.meta.url))
+const site = import.meta.dirname
 const lock = join(site, 'package-lock.json')
 const installed = join(site, 'node_modules/installed-from')
 

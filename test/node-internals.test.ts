@@ -1,7 +1,7 @@
 /** Each private interface of Node that Faultline uses is removed in turn. */
 import { Session } from 'node:inspector'
 import Module from 'node:module'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { expectRawSocket } from '../programs/implementation/adapters/adapter-process.js'
 import { installRequireHooks } from '../runner/loading/compiler/commonjs.js'
@@ -38,7 +38,7 @@ test.each([
 })
 
 test('if the inspector lists no variables, closures are opaque, so that no states are merged', async () => {
-  const file = fileURLToPath(new URL('../programs/simulation/nodes/closure-scopes.ts', import.meta.url))
+  const file = join(import.meta.dirname, '../programs/simulation/nodes/closure-scopes.ts')
   const load = (copy: string) => import(/* @vite-ignore */ `${file}?${copy}`)
   const count = [7]
   const [intact, changed] = [await load('intact'), await load('changed')]

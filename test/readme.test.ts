@@ -1,11 +1,11 @@
 /** Checks that the README and the generated table of models match the catalogue, and that the README stays short. */
 import { readFileSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { listMarkdown } from '../cli/text/list-markdown.js'
 import { catalogue } from '../properties/index.js'
 
-const read = (path: string) => readFileSync(fileURLToPath(new URL(`../${path}`, import.meta.url)), 'utf8')
+const read = (path: string) => readFileSync(join(import.meta.dirname, `../${path}`), 'utf8')
 const readme = read('README.md')
 
 test('the catalogue has each protocol once, with a summary', () => {

@@ -2,8 +2,7 @@
  * Decides which test files share a worker, and which start first. A new worker spends seconds on loading modules, but
  * gets slower with every model and script that it has loaded. So a worker runs the files of only one group.
  */
-import { relative, sep } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { join, relative, sep } from 'node:path'
 import {
   BaseSequencer,
   ForksPoolWorker,
@@ -13,7 +12,7 @@ import {
   type WorkerRequest,
 } from 'vitest/node'
 
-const ROOT = fileURLToPath(new URL('..', import.meta.url))
+const ROOT = join(import.meta.dirname, '..')
 const POOL_NAME = 'grouped-forks'
 
 /** In the order in which they start. All other files form the last group. */

@@ -1,7 +1,6 @@
 // Generates the pages of docs/reference/api/ from the declarations in dist/. `npm run docs` saves them.
 import { readFileSync } from 'node:fs'
 import { basename, join, relative } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { resolveExports, resolveName, stripComment } from './declared-exports.mjs'
 import { listEntryPoints } from './entry-points.mjs'
 
@@ -20,7 +19,7 @@ const COMPUTED_DATA_TYPES = new Set(['Observation'])
 const NOTE =
   'Part of the [API reference](../library.md), which starts with the core names. `npm run docs` generates this page.'
 
-const root = fileURLToPath(new URL('..', import.meta.url))
+const root = join(import.meta.dirname, '..')
 const dist = join(root, 'dist')
 const pinned = JSON.parse(readFileSync(join(root, 'tools/exports.json'), 'utf8'))
 

@@ -94,7 +94,7 @@ export async function bundleViewer(root, outdir) {
     jsx: 'automatic',
     jsxImportSource: 'preact',
     // The first versions with DecompressionStream.
-    target: ['chrome111', 'firefox113', 'safari16.4'],
+    target: ['chrome145', 'firefox144', 'safari26.2'],
   })
   // Every page embeds this script, and the names that this minifier chooses compress better than esbuild's.
   const page = join(outdir, 'viewer/page.js')

@@ -3,10 +3,9 @@
 // Arguments name the only pages to write: `npm run docs -- models mysql`.
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { dirname } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { dirname, join } from 'node:path'
 
-const at = (path) => fileURLToPath(new URL(`../${path}`, import.meta.url))
+const at = (path) => join(import.meta.dirname, `../${path}`)
 const linked = readFileSync(at('docs/real-systems/audit.md'), 'utf8').matchAll(/\]\(systems\/([\w-]+)\.md\)/g)
 const names =
   process.argv.length > 2

@@ -2,10 +2,9 @@
 import { execFileSync } from 'node:child_process'
 import { lstatSync, mkdirSync, readFileSync, readlinkSync, rmSync, symlinkSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 
 const FOLDER = 'test/libraries/packages'
-const root = dirname(dirname(fileURLToPath(import.meta.url)))
+const root = dirname(import.meta.dirname)
 
 /** Leaves a package that npm installed, and a link that is right, which a running test may be using. */
 function link(target, path) {

@@ -1,5 +1,4 @@
 /** The changes of a step as a reader sees them: a list that lost or gained elements names those, and not its positions. */
-import { getOrInsert } from '../kernel/base/index.js'
 import type { Json } from '../kernel/index.js'
 import { entriesOf, entryName } from './entries.js'
 import { type ElementEdit, editedElements, isIndex, type ValueReader } from './list-edit.js'
@@ -50,7 +49,7 @@ const replacementsByTrace = new WeakMap<Trace, Replacements>()
 export function shownStep(trace: Trace, step: TraceStep): TraceStep {
   const { changes, observed } = step
   if (![...changes, ...observed].some((change) => change.path.some(isIndex) || isNamedByValue(change))) return step
-  const replacements = getOrInsert(replacementsByTrace, trace, () => replacementsIn(trace))
+  const replacements = replacementsByTrace.getOrInsertComputed(trace, () => replacementsIn(trace))
   return { ...step, changes: replaced(changes, replacements), observed: replaced(observed, replacements) }
 }
 
@@ -113,6 +112,6 @@ function groupedBy(
   keyOf: (change: StateChange) => string,
 ): Map<string, StateChange[]> {
   const groups = new Map<string, StateChange[]>()
-  for (const change of changes) getOrInsert(groups, keyOf(change), () => []).push(change)
+  for (const change of changes) groups.getOrInsertComputed(keyOf(change), () => []).push(change)
   return groups
 }

@@ -8,7 +8,6 @@
  * - `lost`: a replica lacks an element or the effect of a write;
  * - `unexpected`: a replica holds a value that was never written.
  */
-import { getOrInsert } from '../../kernel/base/index.js'
 import type { Operation, Value } from '../history/index.js'
 import { type FindingPhrases, type Findings, mentionsOf, type ObjectResult } from '../tally/index.js'
 import { convergenceChecker, distinctValuesReason } from './checker.js'
@@ -86,7 +85,8 @@ function judgeRegister({ values, reads, updates }: FinalValues, initial: Value, 
   const last = updates.filter(isCertain).at(-1)
   const isSuperseded = (write: Operation) => isCertain(write) && last !== undefined && write.completed! < last.invoked
   const writes = new Map<number, Operation[]>()
-  for (const write of updates.filter(mayHaveHappened)) getOrInsert(writes, values.of(write.input), () => []).push(write)
+  for (const write of updates.filter(mayHaveHappened))
+    writes.getOrInsertComputed(values.of(write.input), () => []).push(write)
   for (const { replica, operation, valueIds } of reads) {
     const [value] = valueIds as ReadonlySet<number>
     const sources = (writes.get(value!) ?? []).filter((write) => beganBeforeEndOf(write, operation))

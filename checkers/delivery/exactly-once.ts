@@ -9,7 +9,6 @@
  * The verdict is `unknown` if indeterminate deliveries could account for all missing messages, or if a drain failed and
  * none succeeded after their sends.
  */
-import { getOrInsert } from '../../kernel/base/index.js'
 import { type Operation, showValue, type Value } from '../history/index.js'
 import {
   type FindingPhrases,
@@ -110,7 +109,7 @@ function missingOf(
 function drainTest(receivers: Receivers): SendTest {
   const tests = new Map<string, (send: Operation) => boolean>()
   return (send, owed) => {
-    const mayRemain = getOrInsert(tests, `${owed.group} ${owed.receiver}`, () =>
+    const mayRemain = tests.getOrInsertComputed(`${owed.group} ${owed.receiver}`, () =>
       mayRemainAfter(receivers.requestsFor(owed).filter(({ f }) => f === 'drain')),
     )
     return !mayRemain(send)
@@ -124,7 +123,7 @@ function findRepeated(message: Message, findings: Findings): void {
   for (const { operation, receiver } of deliveries) {
     // A delivery before the first send is another finding.
     if (sends.length === 0 || sends[0]!.invoked > operation.completed!) continue
-    const before = getOrInsert(received, receiver, () => [])
+    const before = received.getOrInsertComputed(receiver, () => [])
     const send = sends[before.length]
     if (send !== undefined && send.invoked < operation.completed!) before.push(operation)
     else findings.addOnce('repeated', message, () => ({ value, operations: mentionsOf(operation, before[0]!) }))

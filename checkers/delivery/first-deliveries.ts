@@ -5,7 +5,6 @@
  * the overlapping deliveries of a message may have been its first. A sweep delivers each message as early as its batch and
  * the earlier sends allow. That never blocks another delivery, so an order exists unless an operation ends with one left.
  */
-import { getOrInsert } from '../../kernel/base/index.js'
 import type { Operation, Value } from '../history/index.js'
 import { isAcknowledgedBefore, sweepOperations } from '../tally/index.js'
 import type { Delivery } from './messages.js'
@@ -83,7 +82,7 @@ function batchesOf(messages: readonly Sent[]): ReadonlyMap<Operation, Sent[]> {
   const ranked = messages.flatMap((sent) => sent.deliveries.map(({ operation, rank }) => ({ sent, operation, rank })))
   const batches = new Map<Operation, Sent[]>()
   for (const { sent, operation } of ranked.sort((a, b) => b.rank - a.rank))
-    getOrInsert(batches, operation, () => []).push(sent)
+    batches.getOrInsertComputed(operation, () => []).push(sent)
   return batches
 }
 

@@ -1,5 +1,4 @@
 /** Classifies the committed messages of a Kafka history that no consumer polled. */
-import { getOrInsert } from '../../kernel/base/index.js'
 import type { Operation, Value } from '../history/index.js'
 import { type ObservedMessage, type Partitions, partitionKey, type TopicPartition } from './partitions.js'
 
@@ -84,7 +83,7 @@ function lastPollsOf(operations: readonly Operation[], partitions: Partitions): 
       assignments.set(process, { keys: new Set(keys), isImplicit: false })
     }
     if (!hasPoll(operation, partitions)) continue
-    const assignment = getOrInsert(assignments, process, () => ({ keys: new Set<string>(), isImplicit: true }))
+    const assignment = assignments.getOrInsertComputed(process, () => ({ keys: new Set<string>(), isImplicit: true }))
     if (assignment.isImplicit)
       for (const { partition, polled } of partitions.visits.get(index)!)
         if (polled.length > 0) assignment.keys.add(partition.key)

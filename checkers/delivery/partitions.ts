@@ -4,7 +4,6 @@
  * key is a partition.
  */
 
-import { getOrInsert } from '../../kernel/base/index.js'
 import { Numbering } from '../../kernel/base/integers/index.js'
 import { expectInvokedSteps, findStepMismatch } from '../history/completion-steps.js'
 import { type History, HistoryError, type Operation, showValue, type Value, valueKey } from '../history/index.js'
@@ -73,7 +72,7 @@ export class Partitions {
     }
     const visits = new Map<string, { partition: TopicPartition; sent: ObservedMessage[]; polled: ObservedMessage[] }>()
     const visit = (key: string) => {
-      return getOrInsert(visits, key, () => ({ partition: this.#partition(key), sent: [], polled: [] }))
+      return visits.getOrInsertComputed(key, () => ({ partition: this.#partition(key), sent: [], polled: [] }))
     }
     const steps = stepsOf(operation, resultOf(operation, history))
     for (const [i, step] of steps.entries()) {

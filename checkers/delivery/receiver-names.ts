@@ -1,5 +1,4 @@
 /** Says who received the messages of a request: its node, or its client. */
-import { getOrInsert } from '../../kernel/base/index.js'
 import type { History, Operation } from '../history/index.js'
 import { originOf } from '../history/origins.js'
 import { calledNodeOf, lifetimesOf } from '../tally/index.js'
@@ -35,7 +34,7 @@ export function findNamingByClient(requests: readonly Operation[], history: Hist
     const { process } = request
     if (clients.has(process)) continue
     const { startedAt, retiredAt } = lifetimes.get(process)!
-    const candidates = getOrInsert(retiring, nodeOf(request), () => new Set<number>())
+    const candidates = retiring.getOrInsertComputed(nodeOf(request), () => new Set<number>())
     const retired = [...candidates].filter((other) => lifetimes.get(other)!.retiredAt < startedAt)
     const predecessor = retired.length === 1 ? retired[0] : undefined
     clients.set(process, predecessor === undefined ? process : clients.get(predecessor)!)

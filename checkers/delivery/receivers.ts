@@ -1,5 +1,4 @@
 /** The receivers of each key, and the deliveries to them that a history may not show. */
-import { getOrInsert } from '../../kernel/base/index.js'
 import { Numbering } from '../../kernel/base/integers/index.js'
 import { type Operation, showValue, type Value } from '../history/index.js'
 import type { ReceiverNaming } from './receiver-names.js'
@@ -34,10 +33,10 @@ export class Receivers {
   add(request: Operation, group: number, lacksKey: boolean): number {
     const name = this.naming?.(request)
     const receiver = name === undefined ? ANY_RECEIVER : this.#names.of(name)
-    const requests = getOrInsert(this.#requests, group, () => new Map<number, Operation[]>())
-    getOrInsert(requests, receiver, () => []).push(request)
-    if (lacksKey) getOrInsert(this.#keyless, receiver, () => []).push(request)
-    if (request.status === 'ok') getOrInsert(this.#answered, group, () => new Set()).add(receiver)
+    const requests = this.#requests.getOrInsertComputed(group, () => new Map<number, Operation[]>())
+    requests.getOrInsertComputed(receiver, () => []).push(request)
+    if (lacksKey) this.#keyless.getOrInsertComputed(receiver, () => []).push(request)
+    if (request.status === 'ok') this.#answered.getOrInsertComputed(group, () => new Set()).add(receiver)
     if (typeof name !== 'number') return receiver
     if (!this.#firstAskedAt.has(receiver)) {
       this.#firstAskedAt.set(receiver, request.invoked)
@@ -85,7 +84,7 @@ export class Receivers {
   /** Returns the messages that are certainly missing: those of each receiver and key that lacks more than it may have got unseen. */
   certainlyMissing<Missing extends Owed>(missing: readonly Missing[]): readonly Missing[] {
     const lanes = new Map<string, Missing[]>()
-    for (const each of missing) getOrInsert(lanes, `${each.group} ${each.receiver}`, () => []).push(each)
+    for (const each of missing) lanes.getOrInsertComputed(`${each.group} ${each.receiver}`, () => []).push(each)
     const certain = new Set([...lanes.values()].filter((lane) => lane.length > this.#unseenMax(lane[0]!)).flat())
     return missing.filter((each) => certain.has(each))
   }

@@ -1,5 +1,5 @@
 /** Reads that ended in an error. One that says "not found" has observed something, and the others are counted. */
-import { getOrInsert, isList, showValue, type Value } from '../../kernel/base/index.js'
+import { isList, showValue, type Value } from '../../kernel/base/index.js'
 import { isNotFoundError } from './error-texts.js'
 import { isReadName, operationNames } from './formats/fields.js'
 import { MissingKeys } from './own-specification/missing-keys.js'
@@ -30,7 +30,7 @@ export function completeNotFoundReads(table: EventTable, own: OwnReading | undef
   const reads: { readonly at: number; readonly invoked: number; readonly error: string }[] = []
   eachFailure(table, (f, at, invoked) => {
     const error = (own?.mayBeLookup(f) ?? isReadName(f)) ? errorAt(table, at, invoked) : undefined
-    if (error === undefined || !getOrInsert(meansNotFound, error, () => isNotFoundError(error))) return
+    if (error === undefined || !meansNotFound.getOrInsertComputed(error, () => isNotFoundError(error))) return
     if (!own?.judgesFailures(f)) reads.push({ at, invoked, error })
     // "Not found" is an answer, also if the client recorded it as an unknown outcome.
     else if (own.isLookup(f)) table.types[at] = FAIL

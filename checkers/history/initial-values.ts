@@ -1,6 +1,5 @@
 /** Finds reads that only an initial value can explain. */
 import {
-  getOrInsert,
   type History,
   initialOf,
   isList,
@@ -99,9 +98,9 @@ function indexWrites(operations: readonly Operation[], history: History): Readon
   for (const operation of operations)
     for (const { isRead, key, value } of accessesOf(operation, history)) {
       if (isRead) continue
-      const writes = getOrInsert(byKey, nameOf(key), () => ({ acknowledgedAt: Infinity, invokedAt: new Map() }))
+      const writes = byKey.getOrInsertComputed(nameOf(key), () => ({ acknowledgedAt: Infinity, invokedAt: new Map() }))
       if (operation.status === 'ok') writes.acknowledgedAt = Math.min(writes.acknowledgedAt, operation.completed!)
-      getOrInsert(writes.invokedAt, valueKey(value), () => operation.invoked)
+      writes.invokedAt.getOrInsertComputed(valueKey(value), () => operation.invoked)
     }
   return byKey
 }

@@ -2,7 +2,7 @@
  * A set's `add` or `remove` may answer `true` to say that the set changed, or only to acknowledge the call. `record` cannot
  * know which, so it marks these answers, and the reader decides from the whole history.
  */
-import { getOrInsert, valueKey } from '../../kernel/base/index.js'
+import { valueKey } from '../../kernel/base/index.js'
 import type { Collector } from './recorded.js'
 import type { EventTable } from './table.js'
 
@@ -50,8 +50,7 @@ function findUpdates(table: EventTable, f: string): { updates: Update[]; repeat?
     const invoked = invocations.get(process)
     if (invoked === undefined || !isSetUpdate(name) || type === 'info') continue
     const { key = null, value = null } = table.event(invoked)
-    const element = getOrInsert(
-      elements,
+    const element = elements.getOrInsertComputed(
       valueKey([key, value]),
       (): ElementUpdates => ({ openOpposites: 0, lastOpposite: -1 }),
     )

@@ -1,5 +1,5 @@
 /** The checker of isolation levels, for recorded transactions and for histories of events. */
-import { checkOptionNames, getOrInsert } from '../../kernel/base/index.js'
+import { checkOptionNames } from '../../kernel/base/index.js'
 import { applyDoubts, type CheckedHistory, checkedHistoryOf, checkedRecording } from '../doubts/index.js'
 import type { FormatDefaults, History, RecordedTransactions, Value } from '../history/index.js'
 import { originOf } from '../history/origins.js'
@@ -103,7 +103,7 @@ const observationsOf = /* @__PURE__ */ cachedForOwnHistories(() => new Map<Value
 
 function observeEvents(history: History, defaults: FormatDefaults, initial: Value | undefined): Observations {
   const declared = initial === undefined ? defaults : { ...defaults, initial }
-  return getOrInsert(observationsOf(history), initial, () => observe(transactionsOfHistory(history, declared)))
+  return observationsOf(history).getOrInsertComputed(initial, () => observe(transactionsOfHistory(history, declared)))
 }
 
 function checkLevel(request: IsolationRequest, level: IsolationLevel): IsolationResult {

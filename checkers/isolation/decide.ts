@@ -1,5 +1,4 @@
 /** Selects the algorithm for one level, and tries cheap proofs before an expensive encoding. */
-import { getOrInsert } from '../../kernel/base/index.js'
 import type { Limits } from '../verdict.js'
 import {
   type Decide,
@@ -89,7 +88,7 @@ function decideCheaply(seen: Observations, rule: LevelRule, limits: Limits): Dec
 }
 
 function refuteByUnambiguousReads(seen: Observations, rule: LevelRule, limits: Limits): Decision | undefined {
-  const relaxed = getOrInsert(relaxedViews, seen, () => withoutAmbiguousReads(seen))
+  const relaxed = relaxedViews.getOrInsertComputed(seen, () => withoutAmbiguousReads(seen))
   const isKnownToHold = (level: IsolationLevel) =>
     attempts.get(relaxed)?.get(attemptKey(ruleOf(level, rule.definition), limits))?.verdict === 'valid'
   if (isolationLevels.some((level) => isAbove(level, rule.level) && isKnownToHold(level))) return undefined
@@ -123,7 +122,7 @@ const attemptKey = ({ level, definition }: LevelRule, limits: Limits): string =>
 
 /** Runs `algorithm` with few conflicts. Only an attempt that was stopped could end otherwise a second time. */
 function attempt(seen: Observations, rule: LevelRule, limits: Limits, algorithm: Decide): Decision {
-  const known = getOrInsert(attempts, seen, () => new Map<string, Decision>())
+  const known = attempts.getOrInsertComputed(seen, () => new Map<string, Decision>())
   const key = attemptKey(rule, limits)
   const decision = known.get(key) ?? algorithm(seen, rule, { ...limits, configurations: attemptConflicts(limits) })
   if (decision.verdict !== 'unknown' || !limits.shouldStop?.()) known.set(key, decision)

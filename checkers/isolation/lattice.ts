@@ -1,5 +1,5 @@
 /** Checks all isolation levels and finds the boundary between those that hold and those that fail. */
-import { explainOrElse, getOrInsert } from '../../kernel/base/index.js'
+import { explainOrElse } from '../../kernel/base/index.js'
 import { type Limits, type Verdict, worst } from '../verdict.js'
 import { type Anomalies, anomalyNames, findAnomalies, type KeyAssumptions } from './anomalies/index.js'
 import { cachedAnomalies } from './explanation/index.js'
@@ -85,7 +85,7 @@ export function judgeLattice(
   const explain = (level: IsolationLevel, outcome: LevelResult): IsolationResult =>
     outcome.verdict === 'unknown'
       ? outcome
-      : getOrInsert(explained, level, () => explainDecision(seen, ruleOf(level, definition), outcome, limits))
+      : explained.getOrInsertComputed(level, () => explainDecision(seen, ruleOf(level, definition), outcome, limits))
   let found: ListedAnomalies | undefined
   const findOnce = (): ListedAnomalies => (found ??= listAnomalies(seen, keys, shouldStop))
   const outcomes = settleLevels(seen, definition, applicable, limits, (partial) => {

@@ -1,5 +1,4 @@
 /** Decides whether the reads of a history put isolation to the test. */
-import { getOrInsert } from '../../kernel/base/index.js'
 import { AMBIGUOUS_WRITER, INITIAL, type Observations } from './observations/index.js'
 
 const NO_READ = 'no committed transaction read anything, so isolation was not tested'
@@ -48,7 +47,7 @@ function readsAfterWrite(seen: Observations): boolean {
   for (let node = 0; node < count; node += 1) {
     for (const key of keysOf(writeKey, writeStart, node))
       writtenAt.set(key, Math.min(completed[node]!, writtenAt.get(key) ?? Infinity))
-    for (const key of keysOf(readKey, readStart, node)) getOrInsert(readers, key, () => new Set()).add(node)
+    for (const key of keysOf(readKey, readStart, node)) readers.getOrInsertComputed(key, () => new Set()).add(node)
   }
   for (let node = 0; node < count; node += 1) {
     const hasOtherReader = (key: number): boolean =>

@@ -1,5 +1,4 @@
 /** Findings of the counting checkers: counts, examples and their wording. */
-import { getOrInsert } from '../../kernel/base/index.js'
 import { showValue, type Value } from '../history/index.js'
 import type { Evidence } from '../verdict.js'
 import type { Mention, MentionFormatter } from './mention.js'
@@ -92,7 +91,7 @@ export class Findings {
 
   /** Like `add`, for a finding that counts elements or messages, however often each of them occurs. */
   addOnce(what: string, subject: unknown, example: () => Example): void {
-    const subjects = getOrInsert(this.#subjects, what, () => new Set())
+    const subjects = this.#subjects.getOrInsertComputed(what, () => new Set())
     if (subjects.has(subject)) return
     subjects.add(subject)
     this.add(what, example)
@@ -109,7 +108,7 @@ export class Findings {
   }
 
   #findingOf(what: string): { count: number; occurrences: Example[] } {
-    return getOrInsert(this.#found, what, () => ({ count: 0, occurrences: [] }))
+    return this.#found.getOrInsertComputed(what, () => ({ count: 0, occurrences: [] }))
   }
 
   get isEmpty(): boolean {

@@ -21,7 +21,7 @@ const OUTPUT = {
   minify: true,
   charset: 'utf8',
   // The first versions with `DecompressionStream`, which pages need.
-  target: ['chrome111', 'firefox113', 'safari16.4'],
+  target: ['chrome145', 'firefox144', 'safari26.2'],
   legalComments: 'none',
 } satisfies TransformOptions
 

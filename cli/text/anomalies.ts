@@ -1,5 +1,4 @@
 /** What a suite declares to go wrong, in its configurations and by its planted bugs, each with the check that shows it. */
-import { getOrInsert } from '../../kernel/base/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { type AnyProperty, propertiesFor, type Suite } from '../../properties/index.js'
 import { expectationIn, expectedReason } from '../../properties/internal.js'
@@ -32,7 +31,8 @@ export function anomaliesIn(suite: Suite, config: string): DeclaredAnomaly[] {
   const mayFail = properties.filter((each) => expectationIn(suite, each, config).type !== 'holds')
   const levels = levelsAmong(properties)
   const byCause = new Map<string, AnyProperty[]>()
-  for (const each of expectedViolations(suite, config)) getOrInsert(byCause, reasonOf(each)!, () => []).push(each)
+  for (const each of expectedViolations(suite, config))
+    byCause.getOrInsertComputed(reasonOf(each)!, () => []).push(each)
   return [...byCause].map(([cause, violated]) => {
     const plain = violated.find((each) => !levels.includes(each))
     const property = plain === undefined ? weakestAmong(levels, violated)[0]! : propertyTitle(plain)

@@ -1,10 +1,10 @@
 /** @module-tag long */
 import { readFileSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { faultline } from '../../test/cli/run.js'
 
-const file = fileURLToPath(new URL('saga.check.ts', import.meta.url))
+const file = join(import.meta.dirname, 'saga.check.ts')
 const guide = readFileSync(new URL('../../docs/real-code/web-services.md', import.meta.url), 'utf8')
 const [violation, proof] = Array.from(guide.matchAll(/```text\n(.*?)```/gs), ([, block]) => block!)
 

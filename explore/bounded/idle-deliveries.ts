@@ -1,6 +1,5 @@
 /** Finds the type of message whose deliveries often change nothing. Each such message in flight can double the states of a search. */
 import seedrandom from 'seedrandom'
-import { getOrInsert } from '../../kernel/base/index.js'
 import { catchModelError, EVENT, kindOf, operandOf, Run, type State, type System } from '../../kernel/index.js'
 import { isIgnored } from '../../kernel/system/index.js'
 import { DEPTH_DEFAULT } from '../walks/schedules.js'
@@ -34,7 +33,7 @@ export function findIdleDeliveries(system: System): IdleDeliveries | undefined {
       const envelope = operandOf(event)
       const node = messages.receiverOf(envelope)
       const [{ role }, type] = [cluster.nodes[node]!, messages.typeOf(envelope)]
-      const tally = getOrInsert(tallies, `${role} ${type}`, () => ({ role, type, deliveries: 0, idle: 0 }))
+      const tally = tallies.getOrInsertComputed(`${role} ${type}`, () => ({ role, type, deliveries: 0, idle: 0 }))
       const ignores = (state: State): boolean => !locals.canStep(state[node]!) || isIgnored(system, state, envelope)
       const isIdle = (): boolean =>
         !(obsolete.isDeclared && obsolete.isDead(run.states[position]![node]!, envelope)) &&

@@ -1,7 +1,6 @@
 /** A state of a protocol, with the values in it as its handlers and observers returned them. */
 
 import { Map as ImmutableMap } from 'immutable'
-import { getOrInsert } from '../../kernel/base/index.js'
 import { separateRepeats } from '../../kernel/guards/index.js'
 import { type AnyView, type NodeId, type State, type System, viewOf } from '../../kernel/index.js'
 import { defineInspection, observerTable, type Transition } from '../../kernel/internal.js'
@@ -67,7 +66,7 @@ export class ClusterValues {
 
   #createView(form: ValueForm): AnyView {
     const { system, stored } = this
-    const ids = getOrInsert(idsBySystem, system, () => viewOf(system, stored).ids)
+    const ids = idsBySystem.getOrInsertComputed(system, () => viewOf(system, stored).ids)
     const stateOf = (id: NodeId): unknown => this.node(this.#indexOf(id), form)
     const nodes = {}
     defineInspection(nodes, () => ['', { ...nodes }])

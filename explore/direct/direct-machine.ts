@@ -1,5 +1,5 @@
 /** Direct runs of a plain machine. */
-import { getOrInsert, NARROW_OUTCOMES_MAX, TooManyOutcomes, wideWorkOf, workOfDraw } from '../../kernel/base/index.js'
+import { NARROW_OUTCOMES_MAX, TooManyOutcomes, wideWorkOf, workOfDraw } from '../../kernel/base/index.js'
 import { isLiveness, isStepProperty } from '../../kernel/base/property-kinds/index.js'
 import type { MachineState, MachineSystem } from '../../kernel/machine/index.js'
 import {
@@ -80,7 +80,7 @@ export class DirectMachine implements DirectModel {
 
   #stepTo(after: ViewedState, step: ViewedStep | undefined, divergence: DivergentCall | undefined): DirectStep {
     const evaluate = (property: AnyProperty): AnswerPair[] =>
-      getOrInsert(this.#evaluators, property, () => this.#evaluatorOf(property))(step, after)
+      this.#evaluators.getOrInsertComputed(property, () => this.#evaluatorOf(property))(step, after)
     return { divergence, wideWork: this.#wideWork, evaluate, isFinal: () => false }
   }
 
@@ -88,7 +88,7 @@ export class DirectMachine implements DirectModel {
     const raw = this.#raw
     const views = new Map<ValueForm, object>()
     const view = (form: ValueForm): object =>
-      getOrInsert(views, form, () => raw.variablesOf(raw.withValues(state, form)))
+      views.getOrInsertComputed(form, () => raw.variablesOf(raw.withValues(state, form)))
     return { stored: raw.intern(state), view }
   }
 

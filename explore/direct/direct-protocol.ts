@@ -2,7 +2,7 @@
  * Direct runs of a protocol. The kernel schedules them and applies their effects, so the state vector is always the normal form
  * of the direct state, even after a handler has diverged.
  */
-import { getOrInsert, wideWorkOf } from '../../kernel/base/index.js'
+import { wideWorkOf } from '../../kernel/base/index.js'
 import { classifyProperty } from '../../kernel/base/property-kinds/index.js'
 import {
   type AnyProtocol,
@@ -112,7 +112,7 @@ export class DirectProtocol implements DirectModel {
     const { system } = this
     return (
       isQuiescent(system, stored) &&
-      getOrInsert(this.#finalStates, stored.join(), () => ticksUntilWork(system, stored, []) === undefined)
+      this.#finalStates.getOrInsertComputed(stored.join(), () => ticksUntilWork(system, stored, []) === undefined)
     )
   }
 
@@ -248,12 +248,14 @@ export class DirectProtocol implements DirectModel {
       case 'quiescent-states':
         return judge.isQuiescent(after.stored, property) ? [inState(property)] : []
       case 'behaviours':
-        return getOrInsert(this.#conditions, given, () => {
-          const { config, ids } = viewOf(this.system, this.system.initial)
-          return instancesOf(property, { config, ids }).flatMap((each) =>
-            each.from === null ? [each] : [each, { ...each, holds: each.from }],
-          )
-        }).map((each) => ({ ...inState(each), holdsLater: () => this.#holdsLater(each, after) }))
+        return this.#conditions
+          .getOrInsertComputed(given, () => {
+            const { config, ids } = viewOf(this.system, this.system.initial)
+            return instancesOf(property, { config, ids }).flatMap((each) =>
+              each.from === null ? [each] : [each, { ...each, holds: each.from }],
+            )
+          })
+          .map((each) => ({ ...inState(each), holdsLater: () => this.#holdsLater(each, after) }))
       case 'histories': {
         // A history is JSON, so it has only one form, and differs only after a divergence.
         if (!hasDiverged) return []

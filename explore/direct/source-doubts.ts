@@ -1,5 +1,4 @@
 /** The mistakes in the source of a model or a property that prevent a pass. A violation is still worth finding. */
-import { getOrInsert } from '../../kernel/base/index.js'
 import { declarationOf, locationSuffix, type ModelWarning, makeWarning } from '../../kernel/guards/index.js'
 import { type AnyProtocol, modelKind, unknownNameError } from '../../kernel/index.js'
 import type { MachineSystem } from '../../kernel/machine/index.js'
@@ -31,13 +30,13 @@ const constantTests = new WeakMap<AnyProperty, readonly LocatedSlip[]>()
 const codeParts = new WeakMap<object, CodePart>()
 
 const codeOfProperty = (property: AnyProperty): CodePart =>
-  getOrInsert(codeParts, property, () => {
+  codeParts.getOrInsertComputed(property, () => {
     const code = usedByProperty(property.name, declarationOf(property))
     return { ...code, roots: predicatesOf(code.chain) }
   })
 
 const codeOfModel = (part: object): CodePart =>
-  getOrInsert(codeParts, part, () => {
+  codeParts.getOrInsertComputed(part, () => {
     const code = usedByModel(declarationOf(part))
     return { ...code, roots: code.chain.call?.arguments ?? [] }
   })
@@ -52,9 +51,9 @@ const doubtOf =
 
 export const doubtsOfConstantTests = (properties: readonly AnyProperty[]): SourceDoubt[] =>
   properties.flatMap((property) =>
-    getOrInsert(constantTests, property, () => findConstantTests(property)).map(
-      doubtOf('constant-test', 'vacuous', [property]),
-    ),
+    constantTests
+      .getOrInsertComputed(property, () => findConstantTests(property))
+      .map(doubtOf('constant-test', 'vacuous', [property])),
   )
 
 /** A comparison in an action changes the machine, and so concerns every property. */

@@ -10,7 +10,7 @@
 import type { History } from '../../checkers/history/index.js'
 import type { CheckResult, HistoryChecker } from '../../checkers/index.js'
 import { asOwnHistory, findResultProblem, judgesWholeHistories } from '../../checkers/internal.js'
-import { getOrInsert, suggestName } from '../../kernel/base/index.js'
+import { suggestName } from '../../kernel/base/index.js'
 import {
   classifyProperty,
   isHistoryProperty,
@@ -294,7 +294,7 @@ export class Judge {
   ignoredTimersOf(property: AnyProperty | undefined): readonly string[] {
     if (property === undefined || !isQuiescenceProperty(property) || property.ignoredTimers === undefined) return []
     const { name, ignoredTimers } = property
-    return getOrInsert(this.#ignoredTimers, property, () => {
+    return this.#ignoredTimers.getOrInsertComputed(property, () => {
       const { config, timers } = this.system.cluster
       const given: unknown = typeof ignoredTimers === 'function' ? ignoredTimers(config as never) : ignoredTimers
       const refuse = (problem: string) =>
@@ -328,8 +328,7 @@ export class Judge {
     if (system.cluster.clock === null || !isQuiescenceProperty(property) || this.answer(property, state) === true)
       return false
     const ignored = this.ignoredTimersOf(property)
-    return getOrInsert(
-      this.#waiting,
+    return this.#waiting.getOrInsertComputed(
       `${state.join()} ${ignored}`,
       () => ticksUntilWork(system, state, ignored) !== undefined,
     )

@@ -1,5 +1,4 @@
 /** Judges the predicate of a property on the states that a leap passes through, and ends a run at the tick that decides a property. */
-import { getOrInsert } from '../../kernel/base/index.js'
 import { classifyProperty, isReachability } from '../../kernel/base/property-kinds/index.js'
 import type { Memoised, Run, State, System } from '../../kernel/index.js'
 import { tickEvent } from '../../kernel/system/time/index.js'
@@ -57,7 +56,7 @@ export class PredicatesInLeaps {
     const decides = (state: State): boolean =>
       (judge.answer(property, state) === true) === isReachability(property) &&
       (judgedOn === 'states' || judge.isQuiescent(state, property))
-    const ticks = getOrInsert(this.#ticks, property, () => new TickByTick(system, property, judge.leapEffort))
+    const ticks = this.#ticks.getOrInsertComputed(property, () => new TickByTick(system, property, judge.leapEffort))
     return ticks.firstTime(before, leap, (time) => decides(system.withTime(before, time)))
   }
 }

@@ -6,7 +6,6 @@
  * constant of the configuration or of the property's code, or the total of those in one of its comparisons. Each judged tick is a real one,
  * so a leap is never blamed wrongly. A tick may be missed, which is why no proof rests on a leap.
  */
-import { getOrInsert } from '../../kernel/base/index.js'
 import { isStepProperty } from '../../kernel/base/property-kinds/index.js'
 import { declarationOf } from '../../kernel/guards/index.js'
 import { EVENT, type Json, kindOf, type State, type System, toJson } from '../../kernel/index.js'
@@ -52,7 +51,7 @@ export class TickByTick {
     const from = this.system.timeAt(start)
     const to = from + ticksOf(leap)
     const find = () => [from + 1, ...this.#innerTimes(start, from + 2, to - 1), to].find(decides) ?? null
-    return getOrInsert(this.#answers, `${start.join()} ${to}`, find) ?? undefined
+    return this.#answers.getOrInsertComputed(`${start.join()} ${to}`, find) ?? undefined
   }
 
   #innerTimes(state: State, first: number, last: number): number[] {
@@ -93,7 +92,7 @@ const knownConstants = new WeakMap<AnyProperty, readonly number[]>()
 
 /** Those of a refinement include the constants of the refined machine. */
 function constantsOf(property: AnyProperty): readonly number[] {
-  return getOrInsert(knownConstants, property, () => {
+  return knownConstants.getOrInsertComputed(property, () => {
     const own = constantsIn(usedByProperty(property.name, declarationOf(property)))
     if (!isStepProperty(property) || property.step.form !== 'refinement') return own
     const { machine: refined } = property.step

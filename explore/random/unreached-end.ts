@@ -5,7 +5,6 @@
  * As long as some run judges the property, nothing beyond the bounds is looked at here, since the model may rely on them.
  */
 
-import { getOrInsert } from '../../kernel/base/index.js'
 import { findDraw } from '../../kernel/draws/index.js'
 import { catchModelError, ModelError, type Run, replayEnabled, type System } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
@@ -32,7 +31,7 @@ export function unreachedEndOf(run: Run, property: AnyProperty, judge: Judge): U
   const known = answers.get(judge) ?? new Map<string, boolean>()
   answers.set(judge, known)
   const once = (question: string, answer: () => boolean): boolean =>
-    getOrInsert(known, JSON.stringify([question, property.name, judge.ignoredTimersOf(property)]), answer)
+    known.getOrInsertComputed(JSON.stringify([question, property.name, judge.ignoredTimersOf(property)]), answer)
   const isJudged = ({ states }: Run): boolean =>
     states.findLastIndex((state) => judge.isQuiescent(state, property)) >= 0
   const generated = { count: SAMPLED_RUNS, depth: generatedDepthOf(run.system) }

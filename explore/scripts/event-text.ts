@@ -1,6 +1,6 @@
 /** Writes an event, or a part of one, in the terms that a line uses for it. */
 
-import { getOrInsert, listText } from '../../kernel/base/index.js'
+import { listText } from '../../kernel/base/index.js'
 import { type Json, toJson } from '../../kernel/index.js'
 import { shortValueWords } from '../../traces/render/index.js'
 import type { EventPattern } from './dialect.js'
@@ -42,7 +42,7 @@ export function partialEventText(event: EventPattern, isDetailed: boolean): stri
 export function briefStepTexts(steps: readonly EventPattern[]): string[] {
   const alike = new Map<string, EventPattern[]>()
   for (const step of steps)
-    getOrInsert(alike, partialEventText({ ...step, to: undefined, node: undefined }, false), () => []).push(step)
+    alike.getOrInsertComputed(partialEventText({ ...step, to: undefined, node: undefined }, false), () => []).push(step)
   return [...alike.values()].map((group) => {
     const joined = (field: string): string | undefined =>
       [...new Set(group.map((step) => step[field]))].join(', ') || undefined

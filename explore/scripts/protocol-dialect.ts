@@ -1,7 +1,7 @@
 /** The lines of a protocol's script, which include those of a simulation's. */
 
 import { type EventDefinition, KINDS } from '../../kernel/base/events/index.js'
-import { getOrInsert, shownNames } from '../../kernel/base/index.js'
+import { shownNames } from '../../kernel/base/index.js'
 import {
   type ChosenEvent,
   catchModelError,
@@ -50,7 +50,7 @@ export class ProtocolDialect implements ScriptDialect {
     if (pattern.choice === undefined) return { allowsEvent }
     const allowsAlternative = (state: State, chosen: ChosenEvent): boolean => {
       const choice = this.#choiceOf(state, chosen)
-      const offered = getOrInsert(this.#offeredChoices, pattern, () => new Set<string>())
+      const offered = this.#offeredChoices.getOrInsertComputed(pattern, () => new Set<string>())
       if (choice !== undefined) offered.add(choice)
       return choice !== undefined && includesLabel(choice, String(pattern.choice))
     }
@@ -67,12 +67,14 @@ export class ProtocolDialect implements ScriptDialect {
   #memoised(test: (given: EventPattern, event: number) => boolean): StepFilter['allowsEvent'] {
     const answers = new Map<number, boolean>()
     return (state, event) =>
-      getOrInsert(answers, stepEventKey(this.system, state, event), () => test(this.#eventOf(state, event), event))
+      answers.getOrInsertComputed(stepEventKey(this.system, state, event), () =>
+        test(this.#eventOf(state, event), event),
+      )
   }
 
   #eventOf(state: State, event: number): EventPattern {
     const key = stepEventKey(this.system, state, event)
-    return getOrInsert(this.#events, key, () => {
+    return this.#events.getOrInsertComputed(key, () => {
       const found = stepEventOf(this.system, key)
       // A handler finds the sender in its message, so a line may name it there.
       return 'message' in found ? { ...found, message: { from: found.from, ...found.message } } : { ...found }

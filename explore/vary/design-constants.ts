@@ -3,7 +3,6 @@
  * A constant only suggests a size. The real model runs in every world, so a wrong guess costs work and cannot blame a design.
  */
 import { isCollection, isRecord } from 'immutable'
-import { getOrInsert } from '../../kernel/base/index.js'
 import { isSafety } from '../../kernel/base/property-kinds/index.js'
 import { declarationOf } from '../../kernel/guards/index.js'
 import { type AnyProtocol, catchModelError, type Run, type System, type SystemOptions } from '../../kernel/index.js'
@@ -43,8 +42,8 @@ export function designConstantsOf({
   readonly suite: Suite
   readonly protocol: AnyProtocol
 }): DesignConstants {
-  const ofSuite = getOrInsert(known, suite, () => new Map<AnyProtocol, DesignConstants>())
-  return getOrInsert(ofSuite, protocol, () => readConstants(suite, protocol))
+  const ofSuite = known.getOrInsertComputed(suite, () => new Map<AnyProtocol, DesignConstants>())
+  return ofSuite.getOrInsertComputed(protocol, () => readConstants(suite, protocol))
 }
 
 function readConstants({ properties }: Suite, protocol: AnyProtocol): DesignConstants {

@@ -2,7 +2,6 @@
  * Random runs of programs that work in the background, such as queue workers, relays and sinks. Their timers never stop, so
  * an unbiased run would spend its depth on polls and maintenance. Against a real server, each firing also starts slow steps.
  */
-import { getOrInsert } from '../../kernel/base/index.js'
 import { runGuarded } from '../../kernel/guards/index.js'
 import {
   catchModelError,
@@ -90,7 +89,7 @@ export function pacerFor(system: System, random: RandomSource, depthMax: number)
 }
 
 function backgroundOf(system: System): Background {
-  return getOrInsert(backgrounds, system, () => {
+  return backgrounds.getOrInsertComputed(system, () => {
     // The copy keeps the pilot's notes out of the result.
     const run = new Run(system.copy())
     const background = catchModelError(() => runPilot(run))

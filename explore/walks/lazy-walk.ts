@@ -2,7 +2,6 @@
  * A random walk on a machine. Listing the enabled actions would call all of them, so a step tries actions in a random order, and
  * takes the first that changes the state. Each listed action is then as likely as if all had been listed.
  */
-import { getOrInsert } from '../../kernel/base/index.js'
 import { type ChosenEvent, EVENT, eventOf, operandOf, type Run } from '../../kernel/index.js'
 import { drawSeed, LISTED, listAlternatives } from '../../kernel/system/draws/index.js'
 import type { RandomSource } from './schedulers/index.js'
@@ -29,7 +28,7 @@ export class LazyStepper {
     for (const envelope of system.inFlight(system.initial)) {
       const event = eventOf(EVENT.deliver, envelope)
       const weight = weightOf(event)
-      getOrInsert(groups, weight, () => ({ weight, events: [], untried: 0 })).events.push(event)
+      groups.getOrInsertComputed(weight, () => ({ weight, events: [], untried: 0 })).events.push(event)
     }
     this.#groups = [...groups.values()]
     this.#seed = drawSeed(random)

@@ -1,16 +1,4 @@
-/** Look-ups in maps and sorted sequences. Hot loops write these out, to avoid allocating a closure. */
-
-export function getOrInsert<K, V>(
-  map: { get(key: K): V | undefined; set(key: K, value: V): unknown },
-  key: K,
-  create: () => NoInfer<V>,
-): V {
-  const known = map.get(key)
-  if (known !== undefined) return known
-  const created = create()
-  map.set(key, created)
-  return created
-}
+/** Look-ups in sorted sequences. Hot loops write this out, to avoid allocating a closure. */
 
 /** Binary search for the first index below `length` that satisfies a monotonic predicate, or `length` if none does. */
 export function firstIndexWhere(length: number, predicate: (index: number) => boolean): number {

@@ -6,7 +6,6 @@
  */
 import { catchModelError } from '../base/catch-model-error.js'
 import { type Json, toJson } from '../base/json.js'
-import { getOrInsert } from '../base/lookup.js'
 import { CatchUpError, CatchUpLimit } from '../guards/catch-up.js'
 import { findLaterTick, growthFor, LOOK_AHEAD } from './deadlines.js'
 import type { State } from './layout.js'
@@ -71,7 +70,7 @@ export class NextDeadlines {
     const input = first < 0 ? undefined : system.reactions.reaction(first)
     if (input === undefined || !system.reactions.isTimed(input)) return Infinity
     const now = system.nowAt(state, system.locals.nodeOf(input.before))
-    const spans = getOrInsert(this.#spans, `${input.before} ${input.stimulus}`, () => [])
+    const spans = this.#spans.getOrInsertComputed(`${input.before} ${input.stimulus}`, () => [])
     const known = spans.find(([from, deadline]) => from <= now && now < deadline)
     if (known !== undefined) return known[1] - now
     this.probes++
@@ -90,7 +89,7 @@ function timedInputsOf(system: System, taken: readonly number[]): Reaction[][] {
   const byHandler = new Map<string, Map<string, Reaction>>()
   for (const step of [...steps, ...withheldSteps(system, steps)].filter((each) => reactions.isTimed(each))) {
     const handler = `${cluster.nodes[locals.nodeOf(step.before)]!.role} ${entryOf(reactions, step.stimulus)}`
-    getOrInsert(byHandler, handler, () => new Map()).set(`${step.before} ${step.stimulus}`, step)
+    byHandler.getOrInsertComputed(handler, () => new Map()).set(`${step.before} ${step.stimulus}`, step)
   }
   return [...byHandler.values()].map((inputs) => {
     const spacing = Math.ceil(inputs.size / INPUTS_PER_HANDLER)
@@ -117,7 +116,7 @@ function resultsOf(original: System, input: Reaction, limit: CatchUpLimit): (now
     const ids = catchModelError(() => reactions.idsFrom(reactions.alternatives(before, stimulus, now)))
     return ids instanceof Error ? 'failed' : ids.map((id) => reactionJson(system, reactions.reaction(id)))
   }
-  return (now) => getOrInsert(results, now, () => withCatchUpLimit(system, limit, () => compute(now)))
+  return (now) => results.getOrInsertComputed(now, () => withCatchUpLimit(system, limit, () => compute(now)))
 }
 
 function reactionJson(

@@ -2,7 +2,6 @@
 
 import type { SourceLocation } from '../base/errors.js'
 import { ModelError } from '../base/errors.js'
-import { getOrInsert } from '../base/lookup.js'
 import { sourceHost } from './source-host.js'
 
 /** Anything with a stack trace. V8 formats the trace on first access, so an unread one is cheap. */
@@ -130,12 +129,13 @@ export class CallSites {
 
   #find(hook: Callee, frames: number, isCaller: (file: string) => boolean): SourceLocation | undefined {
     const locate = (): SourceLocation | null => findUserCaller(captureStack(hook, frames), isCaller) ?? null
-    if (sourceHost !== undefined) return getOrInsert(this.#locations, JSON.stringify(locate()), locate) ?? undefined
+    if (sourceHost !== undefined)
+      return this.#locations.getOrInsertComputed(JSON.stringify(locate()), locate) ?? undefined
     const site = captureCallSites(hook, frames).find(
       (site) => site.getFileName() && isCaller(site.getFileName()!.replaceAll('\\', '/')) && !isWrapper(site),
     )
     const key = site && `${site.getFileName()}:${site.getLineNumber()}:${site.getColumnNumber()}`
-    return (key && getOrInsert(this.#locations, key, locate)) || undefined
+    return (key && this.#locations.getOrInsertComputed(key, locate)) || undefined
   }
 }
 

@@ -4,7 +4,6 @@
  */
 import { type Collection, hash, isList, isMap, isRecord, isSet, type List, Map, Set } from 'immutable'
 import { compareJson, toJson } from '../base/json.js'
-import { getOrInsert } from '../base/lookup.js'
 import { mapFields } from './digest.js'
 
 /**
@@ -54,7 +53,8 @@ function isOrderedByHash(collection: Collection<unknown, unknown> & { readonly s
   let previous: number | undefined
   let hasCollision = false
   collection.forEach((_, key) => {
-    const current = (isRecord(key) ? getOrInsert(recordHashes, key.asImmutable(), () => hash(key)) : hash(key)) | 0
+    const current =
+      (isRecord(key) ? recordHashes.getOrInsertComputed(key.asImmutable(), () => hash(key)) : hash(key)) | 0
     hasCollision ||= current === previous
     previous = current
   })

@@ -10,7 +10,6 @@ import {
   type List,
   Map,
 } from 'immutable'
-import { escapePattern } from '../base/secrets/index.js'
 import { mapFields } from './digest.js'
 
 export type Rename = (value: unknown) => unknown
@@ -24,7 +23,7 @@ export function createRename(names: ReadonlyMap<string, string>): Rename {
   if (changed.length === 0) return (value) => value
   // Match whole words only, so that `server1` does not match in `server12`.
   const words = new RegExp(
-    `(?<![\\p{L}\\p{N}_])(?:${changed.map(([from]) => escapePattern(from)).join('|')})(?![\\p{L}\\p{N}_])`,
+    `(?<![\\p{L}\\p{N}_])(?:${changed.map(([from]) => RegExp.escape(from)).join('|')})(?![\\p{L}\\p{N}_])`,
     'gu',
   )
   const texts = new globalThis.Map<string, string>()

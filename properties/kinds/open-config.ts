@@ -1,5 +1,4 @@
 /** The configuration as the conditions of properties see it, if the workload is open. */
-import { getOrInsert } from '../../kernel/base/index.js'
 import { type AnyProtocol, ModelError } from '../../kernel/index.js'
 import { guardOpenEntries, isOpenEntry } from '../../kernel/system/workload/index.js'
 
@@ -10,8 +9,8 @@ const knownConfigs = new WeakMap<AnyProtocol, WeakMap<object, object>>()
  * read an `{ anyOf }` as one operation, nor a list of operations that an open workload has replaced.
  */
 export function configForConditions(protocol: AnyProtocol, config: object): object {
-  const known = getOrInsert(knownConfigs, protocol, () => new WeakMap<object, object>())
-  return getOrInsert(known, config, () => guardReplacedOperations(protocol, guardOpenEntries(config)))
+  const known = knownConfigs.getOrInsertComputed(protocol, () => new WeakMap<object, object>())
+  return known.getOrInsertComputed(config, () => guardReplacedOperations(protocol, guardOpenEntries(config)))
 }
 
 const isListedWorkload = (value: unknown): boolean =>

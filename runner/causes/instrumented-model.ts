@@ -3,7 +3,6 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { type FileNamer, type ProbeDetail, Probes } from '../../explore/analyses/causes/index.js'
-import { getOrInsert } from '../../kernel/base/index.js'
 import { type AnyProtocol, isShipped, markShipped, protocolName } from '../../kernel/index.js'
 import type { AnyMachine } from '../../kernel/machine/index.js'
 import type { Suite } from '../../properties/index.js'
@@ -87,7 +86,7 @@ function shippedCopy(
 }
 
 const loadCopy = (file: string, detail: ProbeDetail): Promise<Copy | undefined> =>
-  getOrInsert(copies, `${detail} ${file}`, async () => {
+  copies.getOrInsertComputed(`${detail} ${file}`, async () => {
     const [probes, loaded] = [new Probes(detail), new Set<number>()]
     probes.listener = { reach: (_, id) => void loaded.add(id), pass: (_, value) => value }
     try {

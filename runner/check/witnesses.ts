@@ -6,7 +6,6 @@
 
 import { consistencyLevels, impliesConsistency } from '../../checkers/consistency/index.js'
 import { implies, isolationLevels } from '../../checkers/isolation/levels/index.js'
-import { getOrInsert } from '../../kernel/base/index.js'
 import { isReachability, isScript } from '../../kernel/base/property-kinds/index.js'
 import { levelsAmong } from '../../properties/oracles/lattices/index.js'
 import type { Trace } from '../../traces/index.js'
@@ -58,7 +57,7 @@ export async function witnessesOf(
   })
   const found = new Map<TargetOutcome, Map<string, Trace>>()
   const add = (outcome: TargetOutcome, name: string, trace: Trace): void =>
-    void getOrInsert(found, outcome, () => new Map()).set(name, trace)
+    void found.getOrInsertComputed(outcome, () => new Map()).set(name, trace)
   for (const { outcome, name, trace } of await Promise.all(jobs)) if (trace) add(outcome, name, trace)
   for (const outcome of outcomes)
     for (const { name } of outcome.target.scripts ?? []) {

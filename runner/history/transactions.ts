@@ -27,7 +27,6 @@ import { explainAnomaly, type KeyAssumptions } from '../../checkers/isolation/an
 import { type CoreTransaction, hiddenStepCount, stepText } from '../../checkers/isolation/explanation/index.js'
 import { judgeLattice, judgeLevel } from '../../checkers/isolation/index.js'
 import { areCopiesOfRow, observe } from '../../checkers/isolation/observations/index.js'
-import { getOrInsert } from '../../kernel/base/index.js'
 import { ALL } from './flags.js'
 import { type Cite, type CreateNamer, eventNamer, withPlaces } from './transaction-names.js'
 
@@ -168,7 +167,7 @@ function resultOf({ verdict, strongest, weakestFailing, levels, vacuous }: Latti
 function undecidedReason(levels: Lattice['levels']): string {
   const byReason = new Map<string, IsolationLevel[]>()
   for (const { level, result } of levels)
-    if (result?.verdict === 'unknown') getOrInsert(byReason, result.reason, () => []).push(level)
+    if (result?.verdict === 'unknown') byReason.getOrInsertComputed(result.reason, () => []).push(level)
   return [...byReason]
     .map(([reason, names]) => (names.length === levels.length ? reason : `${names.join(', ')}: ${reason}`))
     .join('; ')

@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path'
 import { inspect } from 'node:util'
-import { getOrInsert, shownNames, stringifyThrown } from '../../kernel/base/index.js'
+import { shownNames, stringifyThrown } from '../../kernel/base/index.js'
 import { rememberEnvironment } from '../../kernel/base/secrets/index.js'
 import { formatWarning, installGuards, type ModelWarning } from '../../kernel/guards/index.js'
 import type { Suite } from '../../properties/index.js'
@@ -58,7 +58,7 @@ const loadedModels = new Map<string, ModelFile>()
 async function loadModel(file: string): Promise<ExportedModel & { readonly names: readonly string[] }> {
   // Install the hooks first: a top-level alias such as `const { random } = Math` would otherwise bypass them.
   installGuards()
-  const known = getOrInsert(loadedModels, resolve(file), () => ({ record: { declared: [] } }))
+  const known = loadedModels.getOrInsertComputed(resolve(file), () => ({ record: { declared: [] } }))
   const load = () => importFile(file, 'a model file')
   const exported = await (known.model === undefined ? recordLoad(known.record, load) : load())
   known.model ??= findExportedSuites(exported)

@@ -1,7 +1,6 @@
 /** Converts a target to a serialisable form for workers, and back. */
 import { recordAssertions } from '../../explore/analyses/assertions/index.js'
 import { schedulerDefault } from '../../explore/index.js'
-import { getOrInsert } from '../../kernel/base/index.js'
 import { type AnyProtocol, System, type SystemOptions } from '../../kernel/index.js'
 import type { AnyProperty, Suite } from '../../properties/index.js'
 import { ASSERTIONS_HOLD, assertionsPlaceholder } from '../../properties/internal.js'
@@ -75,7 +74,7 @@ async function suitesFor({ reference, copy }: WireTarget): Promise<Map<string, S
     if (suite === undefined) throw new Error(`expected the suite ${reference.suite} in a copy of its file, got none`)
     return registerCopies(new Map([[reference.suite, suite]]))
   }
-  return copy === 'new' ? load() : getOrInsert(keptCopies, suites.get(reference.suite)!, load)
+  return copy === 'new' ? load() : keptCopies.getOrInsertComputed(suites.get(reference.suite)!, load)
 }
 
 export async function loadWireTarget(target: WireTarget): Promise<WorkerModel> {

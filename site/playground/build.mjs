@@ -2,11 +2,10 @@
 import { createHash } from 'node:crypto'
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { collectLicences } from '../../tools/licences.mjs'
 import { BROWSER, build, bundleWorker, ROOT } from './bundle-worker.mjs'
 
-const at = (path) => fileURLToPath(new URL(path, import.meta.url))
+const at = (path) => join(import.meta.dirname, path)
 const read = (path) => readFileSync(at(path), 'utf8')
 
 /** The models marked for the playground: that of the README, then those of the manual in the order of its index. */

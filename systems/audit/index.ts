@@ -1,6 +1,5 @@
 /** Reads the configuration of real systems and maps it to model-checking questions. */
 export { type Change, changedSetup, changesFor } from './change.js'
-export { groupByKey } from './files/entry.js'
 export { catchSettingsError, INPUT_LIMITS, SettingsError } from './files/limits.js'
 export type { Question } from './promise.js'
 export { readSubjects, setupOf } from './reading/read.js'

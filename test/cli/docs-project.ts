@@ -1,12 +1,11 @@
 /** Turns the code blocks of a documentation page into a project, and runs tools in it. */
 import { appendFileSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { expect } from 'vitest'
 import { V8_FLAGS } from '../v8-flags.js'
 import { type Ended, folder, LONG, run } from './run.js'
 
-export const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url))
+export const REPOSITORY = join(import.meta.dirname, '../..')
 export const read = (path: string) => readFileSync(join(REPOSITORY, path), 'utf8')
 
 /** Returns the code blocks of a page in one language. A block that opens in the playground counts as any other. */

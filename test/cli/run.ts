@@ -5,13 +5,12 @@ import { type Dirent, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { quote } from 'shell-quote'
 import { expect, onTestFinished, type TestContext } from 'vitest'
 import { V8_FLAGS } from '../v8-flags.js'
 
 /** `npm test` builds it. FAULTLINE_CLI tests another build, such as an installed package. */
-export const MAIN = process.env.FAULTLINE_CLI ?? fileURLToPath(new URL('../../dist/cli/main.js', import.meta.url))
+export const MAIN = process.env.FAULTLINE_CLI ?? join(import.meta.dirname, '../../dist/cli/main.js')
 
 /** A process that runs longer is killed, and its exit code is null. The test timeout is slightly higher. */
 const HANG_MS = 280_000
@@ -44,7 +43,7 @@ function rejectInternalError(ended: Ended, isExpected = false): Ended {
   return ended
 }
 
-const CLOCK = fileURLToPath(new URL('./load-independent-clock.cjs', import.meta.url))
+const CLOCK = join(import.meta.dirname, './load-independent-clock.cjs')
 
 /** Node's flags for a command line of Faultline. The grace period after a signal is a time limit too. */
 const nodeFlagsFor = (line: string, { meanwhile }: RunOptions): string[] => [
@@ -170,7 +169,7 @@ export function filesIn(root: string, below = ''): Record<string, string> {
 }
 
 /** Returns the path of a model in test/cli/models. */
-export const model = (name: string): string => fileURLToPath(new URL(`./models/${name}`, import.meta.url))
+export const model = (name: string): string => join(import.meta.dirname, `./models/${name}`)
 
 /** Asserts a usage error: exit code 254, a matching message on standard error, no output, and no files written. */
 export async function expectRefused(

@@ -1,7 +1,6 @@
 /** What the releases stored for real servers, services and implementations, with their programs and adapters unchanged. */
 import { symlinkSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { describe, expect, test } from 'vitest'
 import { faultline, folder } from '../cli/run.js'
 import { readSnapshot, unpack } from './calls.js'
@@ -20,7 +19,7 @@ const MODELS_BY_RELEASE = {
 
 function project(release: string, more = {}): string {
   const cwd = unpack(folder(), { ...readSnapshot(release).files, ...more })
-  symlinkSync(fileURLToPath(new URL('../../node_modules', import.meta.url)), join(cwd, 'node_modules'))
+  symlinkSync(join(import.meta.dirname, '../../node_modules'), join(cwd, 'node_modules'))
   return cwd
 }
 

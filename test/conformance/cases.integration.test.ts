@@ -1,7 +1,6 @@
 /** Models, histories, configurations and services as users bring them. Each row of a `CASES.tsv` is one test. */
 import { chmodSync, cpSync, readdirSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { test } from 'vitest'
 import { faultline, folder, LONG } from '../cli/run.js'
 import { type Case, findCases } from './cases.js'
@@ -32,7 +31,7 @@ const CHANGED_ANSWERS: Readonly<Record<string, Partial<Case>>> = {
   'inputs-libraries/recover-without-crashes': { command: WITH_ONE_TIMEOUT },
 }
 
-const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
+const at = (path: string): string => join(import.meta.dirname, path)
 const pathOf = ({ inputs, name }: Case): string => `${inputs}/${name}`
 const isInEveryRun = ({ inputs, name }: Case): boolean =>
   FOLDERS_IN_EVERY_RUN.includes(inputs) || CASES_IN_EVERY_RUN.includes(name)

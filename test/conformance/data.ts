@@ -1,11 +1,10 @@
 /** Locates the public histories, which belong to other projects and are not part of this repository. */
 import { existsSync } from 'node:fs'
-import { resolve } from 'node:path'
-import { fileURLToPath } from 'node:url'
+import { join, resolve } from 'node:path'
 
 const configured = process.env.FAULTLINE_CONFORMANCE_DATA
 
-export const data = resolve(fileURLToPath(new URL('../..', import.meta.url)), configured || '../shared/data')
+export const data = resolve(import.meta.dirname, '../..', configured || '../shared/data')
 
 /** The only case in which conformance tests are skipped. A misconfigured or incomplete folder fails them. */
 export const isDataAbsent = !configured && !existsSync(data)

@@ -3,7 +3,6 @@ import { execFileSync, spawn } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { Worker } from 'node:worker_threads'
 import { Ajv } from 'ajv'
 import { afterAll, expect, test, vi } from 'vitest'
@@ -15,7 +14,7 @@ import { suite } from '../../properties/index.js'
 import { sample } from '../sampling.js'
 import { gossip } from './gossip.js'
 
-const fromRoot = (path: string) => fileURLToPath(new URL(`../../${path}`, import.meta.url))
+const fromRoot = (path: string) => join(import.meta.dirname, `../../${path}`)
 const TEMPLATES = fromRoot('examples/implementation/templates')
 const FAULTY = fromRoot('test/implementation/fixtures/faulty.py')
 const folder = mkdtempSync(join(tmpdir(), 'faultline-adapters-'))

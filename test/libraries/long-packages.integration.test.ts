@@ -5,14 +5,13 @@
 import { execFile, execFileSync } from 'node:child_process'
 import { cpSync, symlinkSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { promisify } from 'node:util'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { findPostgresqlTool } from '../../systems/servers/index.js'
 import { faultline, folder, LONG } from '../cli/run.js'
 import { flowed } from '../traces/flowed.js'
 
-const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
+const at = (path: string): string => join(import.meta.dirname, path)
 let packages: string
 
 beforeAll(() => {

@@ -2,11 +2,10 @@
 
 import { cpSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { faultline, folder, LONG } from '../cli/run.js'
 import { flowed } from '../traces/flowed.js'
 
-const at = (path: string): string => fileURLToPath(new URL(path, import.meta.url))
+const at = (path: string): string => join(import.meta.dirname, path)
 
 export function project({ needsPackages = true, files = {} as Record<string, string> } = {}) {
   const cwd = folder()

@@ -1,7 +1,6 @@
 /** Small projects whose `probe.ts` exports a value that depends on how the project is compiled and loaded. */
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { folder } from '../cli/run.js'
 
 export type ProjectFiles = Readonly<Record<string, string | object>>
@@ -23,7 +22,7 @@ export function writeProject(files: ProjectFiles, hasTypeScript = false): string
   }
   if (hasTypeScript) {
     mkdirSync(join(root, 'node_modules'), { recursive: true })
-    const installed = fileURLToPath(new URL('../../node_modules/typescript', import.meta.url))
+    const installed = join(import.meta.dirname, '../../node_modules/typescript')
     symlinkSync(installed, join(root, 'node_modules/typescript'))
   }
   return root

@@ -6,12 +6,11 @@
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type Ended, LONG, run } from '../cli/run.js'
 import { install, npm, PACK, succeeds } from './npm.js'
 
-const REPOSITORY = fileURLToPath(new URL('../..', import.meta.url))
+const REPOSITORY = join(import.meta.dirname, '../..')
 const top = mkdtempSync(join(tmpdir(), 'faultline-pnpm-'))
 afterAll(() => rmSync(top, { recursive: true, force: true }), LONG.testMs)
 const app = join(top, 'app')

@@ -1,7 +1,7 @@
 /** Whatever the clients of a real Kafka observe is possible on `partitionedLog`, or is excluded by what it assumes. */
 import { once } from 'node:events'
 import { connect, createServer } from 'node:net'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { partitionedLog } from '../../programs/simulation/index.js'
 import { serviceGuarantees } from '../../programs/simulation/services/service.js'
@@ -115,7 +115,7 @@ test('the log can do what Kafka does', { tags: ['long'], timeout: 900_000 }, asy
   const cases = SCRIPTS.flatMap(([script, protocols, shows, excludedBy]) =>
     protocols.map((protocol) => ({ name: `${script}.${protocol}`, shows, excludedBy })),
   )
-  const [java, ...args] = javaCommand(fileURLToPath(new URL('KafkaScripts.java', import.meta.url)))
+  const [java, ...args] = javaCommand(join(import.meta.dirname, 'KafkaScripts.java'))
   const transcripts = (await runProgram(java, [...args, address, ...cases.map(({ name }) => name)])).split('\n')
   expect(transcripts).toHaveLength(cases.length)
 

@@ -4,7 +4,6 @@ import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import { connect } from 'node:net'
 import { join, resolve } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { commandLine } from '../../traces/command.js'
 import { allocatePort, findProgram, LOOPBACK, ManagedServer, runProgram, type ServerGroup } from './process.js'
 
@@ -21,7 +20,7 @@ const TOOLS = {
   'get-offsets': 'org.apache.kafka.tools.GetOffsetShell',
 }
 
-const INSTALLER = fileURLToPath(new URL('../../tools/kafka.sh', import.meta.url))
+const INSTALLER = join(import.meta.dirname, '../../tools/kafka.sh')
 let libs = process.env.KAFKA_LIBS
 
 /** `mainClass` may also be the path of a source file. */

@@ -1,6 +1,6 @@
 /** What a check says where a real server, or the control of its clock, is not available. */
 
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { missingClock } from '../../programs/simulation/servers/clock.js'
 import { findProgram } from '../../systems/servers/host.js'
@@ -22,7 +22,7 @@ test('on macOS, the advice is Linux, and not to install libfaketime', () => {
 })
 
 test('a lock with a lease is unknown without the control of the clock', async () => {
-  const file = fileURLToPath(new URL('../libraries/packages/correct-lease.check.ts', import.meta.url))
+  const file = join(import.meta.dirname, '../libraries/packages/correct-lease.check.ts')
   const args = ['check', file, '--config', 'takeover', '--workers', '1', '--json']
   const { code, stdout } = await faultline(args, { ...LONG, env: { FAULTLINE_LIBFAKETIME: 'missing' } })
   expect({ code, stdout }).toEqual({ code: 2, stdout: expect.stringContaining("depends on the server's clock") })

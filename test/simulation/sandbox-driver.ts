@@ -5,13 +5,13 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { type AddressInfo, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { fileURLToPath, pathToFileURL } from 'node:url'
+import { pathToFileURL } from 'node:url'
 import { afterAll, onTestFinished } from 'vitest'
 import { decodeValue } from '../../programs/simulation/guest/environment/codec.js'
 import type { Sandbox } from '../../programs/simulation/sandbox/sandbox.js'
 import type { NodeInput, NodeOutput, WireMessage } from '../../programs/simulation/wire.js'
 
-export const programPath = (name: string): string => fileURLToPath(new URL(`programs/${name}`, import.meta.url))
+export const programPath = (name: string): string => join(import.meta.dirname, `programs/${name}`)
 
 /** Returns a function that writes files to a new temporary folder, and returns the path of the first. */
 export function useProgramFolders(): (files: Record<string, string>) => string {

@@ -1,11 +1,11 @@
 /** The simulated socket with real drivers. The tests play the server's part by hand. */
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { EMPTY_INBOX, resequence } from '../../programs/simulation/nodes/segments.js'
 import { Sandbox } from '../../programs/simulation/sandbox/sandbox.js'
 import type { NodeOutput, WireSegment } from '../../programs/simulation/wire.js'
 
-const sandbox = new Sandbox(fileURLToPath(new URL('programs/sockets.mjs', import.meta.url)))
+const sandbox = new Sandbox(join(import.meta.dirname, 'programs/sockets.mjs'))
 const servers = { db: { protocol: 'postgres', version: '15.8' }, cache: { protocol: 'redis', version: '7.0.15' } }
 
 function startNode(role: string, config = {}, fields = {}) {

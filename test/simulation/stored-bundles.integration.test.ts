@@ -1,7 +1,6 @@
 /** A stored bundle is reused only while a new build would give the same one. */
 import { mkdirSync, readdirSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
 import { bundleProgram } from '../../programs/simulation/sandbox/bundle.js'
 import { ProjectBundler } from '../../runner/loading/compiler/index.js'
@@ -84,7 +83,7 @@ test('a file that hides the replacement of an alias makes a new bundle', () => {
 test('a type that decorator metadata depends on makes a new bundle', { tags: ['long'] }, () => {
   const { root, bundle } = project("require('./order')", {
     'tsconfig.json': '{"compilerOptions":{"experimentalDecorators":true,"emitDecoratorMetadata":true}}',
-    'node_modules/typescript': `-> ${fileURLToPath(new URL('../../node_modules/typescript', import.meta.url))}`,
+    'node_modules/typescript': `-> ${join(import.meta.dirname, '../../node_modules/typescript')}`,
     'src/order.ts':
       "import type { Id } from '../id'; const column: any = () => {}; export class Order { @column id!: Id }",
     'id.ts': 'export type Id = string',

@@ -2,14 +2,13 @@
 import { execFileSync } from 'node:child_process'
 import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { describe, expect, type TestContext, test } from 'vitest'
 import { faultline, folder, LONG, quickly } from '../cli/run.js'
 import { splitCases } from '../long-cases.js'
 import { flowed } from '../traces/flowed.js'
 import { DESIGNS, type Design } from './corpus.js'
 
-const CORPUS = fileURLToPath(new URL('.', import.meta.url))
+const CORPUS = import.meta.dirname
 const TIMEOUT = { timeout: 2 * LONG.testMs }
 
 async function createProject({ file, family }: Design, context: TestContext) {
@@ -19,7 +18,7 @@ async function createProject({ file, family }: Design, context: TestContext) {
     await quickly(`init . --from ${family}`, { cwd })
     execFileSync('git', ['apply', '-C1', join(CORPUS, file)], { cwd })
   } else writeFileSync(join(cwd, file), readFileSync(join(CORPUS, file)))
-  symlinkSync(fileURLToPath(new URL('../../node_modules', import.meta.url)), join(cwd, 'node_modules'))
+  symlinkSync(join(import.meta.dirname, '../../node_modules'), join(cwd, 'node_modules'))
   const suite = join(cwd, isCopy ? `${family}.check.ts` : file)
   return {
     async check(...flags: string[]) {

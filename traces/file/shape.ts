@@ -1,6 +1,6 @@
 /** Validates a trace against its JSON Schema and translates Ajv's errors into our messages. */
 import { Ajv2020, type ErrorObject, type ValidateFunction } from 'ajv/dist/2020.js'
-import { getOrInsert, nearestName } from '../../kernel/base/index.js'
+import { nearestName } from '../../kernel/base/index.js'
 import machineSchema from '../machine-trace.schema.json' with { type: 'json' }
 import schema from '../trace.schema.json' with { type: 'json' }
 import { briefJson, type FileProblem, formatJsonPath, type JsonPath } from './location.js'
@@ -26,7 +26,7 @@ export const machineShapeFindings = (value: unknown): FileProblem[] => findingsO
 
 function findingsOf(wanted: object, value: unknown): FileProblem[] {
   // Compiled on first use: most commands never read a trace.
-  const validate = getOrInsert(compiled, wanted, () => new Ajv2020(OPTIONS).compile(wanted))
+  const validate = compiled.getOrInsertComputed(wanted, () => new Ajv2020(OPTIONS).compile(wanted))
   return validate(value) ? [] : (validate.errors ?? []).map((error) => toProblem(error, value))
 }
 

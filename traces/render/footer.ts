@@ -1,5 +1,4 @@
 /** The facts below the steps: the messages that have not arrived, and how the run was found. */
-import { getOrInsert } from '../../kernel/base/index.js'
 import { isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
 import { IGNORED_TITLE } from '../notes.js'
 import type { Trace } from '../trace.js'
@@ -71,7 +70,7 @@ function undeliveredPhrases(scene: Scene, limit: WidthLimit, isSummary: boolean)
   for (const { message, sentAt } of left.slice(0, UNDELIVERED_MAX)) {
     const name = isSegment(message.body) && message.body.$answers ? 'reply' : messageType(message.body, limit)
     const type = `${name}${isForged(scene, message.id) ? ' FORGED' : ''}`
-    getOrInsert(groups, `${sentAt} ${type}`, () => ({ type, sentAt, to: new Set<string>() })).to.add(message.to)
+    groups.getOrInsertComputed(`${sentAt} ${type}`, () => ({ type, sentAt, to: new Set<string>() })).to.add(message.to)
   }
   return [
     ...[...groups.values()].map(({ type, sentAt, to }) =>

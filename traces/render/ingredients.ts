@@ -1,6 +1,5 @@
 /** What a counterexample takes besides faults and timeouts: the choices of handlers, and messages that arrive again or out of order. */
 import { eventDefinitionOf, isMessageFault } from '../../kernel/base/events/index.js'
-import { getOrInsert } from '../../kernel/base/index.js'
 import type { Trace } from '../trace.js'
 import { actorOf, type Flight, type Scene, sceneOf } from './scene.js'
 import { escapeInvisible } from './text.js'
@@ -42,7 +41,7 @@ export function overtakesOf({ flights }: Scene, isPending = false): Overtake[] {
   for (const flight of flights.values()) {
     const { message, sentAt, end } = flight
     if (message.copyOf !== undefined || isSegment(message.body)) continue
-    const link = getOrInsert(links, JSON.stringify([message.from, message.to]), () => ({ sentAt }))
+    const link = links.getOrInsertComputed(JSON.stringify([message.from, message.to]), () => ({ sentAt }))
     if (link.sentAt < sentAt) Object.assign(link, { sentAt, earlier: link.all })
     if (end?.how === 'delivered' && link.earlier !== undefined && dueAt(link.earlier) > end.step)
       found.push({

@@ -79,7 +79,7 @@ function overtaken(): Trace {
 describe('a report', () => {
   it('does not depend on the cached descriptions of its prefix', () => {
     const check = (trace: Trace) => {
-      const memory = new WeakMap()
+      const memory: Parameters<typeof reportOf>[1] = new WeakMap()
       const lengths = [...Array(trace.steps.length + 1).keys()]
       for (const why of [[], trace.why, ['votes, log and term'], trace.why])
         for (const length of [...lengths, ...lengths.toReversed()]) {

@@ -2,7 +2,7 @@
  * Bounds the work spent on one counterexample. A unit of work is one step of a candidate, or one state of a search. No
  * count depends on time or on a cache, so every worker cuts shrinking at the same candidate.
  */
-import { getOrInsert, wideWorkOf } from '../../kernel/base/index.js'
+import { wideWorkOf } from '../../kernel/base/index.js'
 import type { Run, System } from '../../kernel/index.js'
 
 /**
@@ -57,7 +57,7 @@ export class ShrinkBudget {
       const outcomes =
         id < 0 ? 0 : (system.native?.costOf(~id)?.work ?? wideWorkOf(system.reactions.reaction(id).alternatives))
       if (outcomes === 0) continue
-      const paid = getOrInsert(this.#paid, system, () => new Set())
+      const paid = this.#paid.getOrInsertComputed(system, () => new Set())
       if (!paid.has(id)) this.spend(pass, outcomes * WORK_PER_OUTCOME)
       paid.add(id)
     }
@@ -69,7 +69,7 @@ export class ShrinkBudget {
   }
 
   markIrreplaceable(run: Run): void {
-    getOrInsert(this.#irreplaceable, run.system, () => new Set()).add(keyOf(run))
+    this.#irreplaceable.getOrInsertComputed(run.system, () => new Set()).add(keyOf(run))
   }
 }
 

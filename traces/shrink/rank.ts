@@ -1,6 +1,5 @@
 /** Orders runs by simplicity. The order is a total preorder on content alone, so all seeds converge on the same run. */
 import { KINDS } from '../../kernel/base/events/index.js'
-import { getOrInsert } from '../../kernel/base/index.js'
 import {
   canonicalText,
   describe,
@@ -68,7 +67,7 @@ interface RankedStep {
 const knownSteps = new WeakMap<System, Map<number, RankedStep>>()
 
 function stepsOf({ system, states, choices, reactions }: Run): RankedStep[] {
-  const known = getOrInsert(knownSteps, system, () => new Map())
+  const known = knownSteps.getOrInsertComputed(system, () => new Map())
   return choices.map((choice, i) => {
     const key = reactions[i]! >= 0 ? -1 - reactions[i]! : choice.event
     if (!known.has(key)) {

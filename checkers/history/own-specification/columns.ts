@@ -1,5 +1,5 @@
 /** Reads the input and the result of CSV rows and flat JSON operations for a user's specification. */
-import { getOrInsert, type Value } from '../../../kernel/base/index.js'
+import type { Value } from '../../../kernel/base/index.js'
 import type { EventMarks } from '../formats/event-marks.js'
 import { isZeroValue } from '../formats/outcome-conflicts.js'
 import type { Outcome, OutcomeReader } from '../formats/outcome-fields.js'
@@ -50,9 +50,9 @@ export class OwnColumns {
     const isOk = hasReturned && type === 'ok'
     const recorded = isOk ? this.#recordedResult(f, cells, outcome) : null
     const output = isOk ? this.applyFlags(invocation, recorded, outcome, line) : null
-    if (output === undefined) getOrInsert(this.#withoutResult, f, () => []).push(this.operations.length)
+    if (output === undefined) this.#withoutResult.getOrInsertComputed(f, () => []).push(this.operations.length)
     if (output === undefined && cells.output === null)
-      getOrInsert(this.#emptyResults, f, () => ({ value: invocation.input, line }))
+      this.#emptyResults.getOrInsertComputed(f, () => ({ value: invocation.input, line }))
     this.operations.add({ input: invocation.input, output: output ?? null, type, error, ...timed })
     return { type, result: output === undefined ? invocation.input : output }
   }

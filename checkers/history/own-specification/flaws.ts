@@ -1,5 +1,5 @@
 /** Finds mistakes in a user's specification that would let a wrong history pass. */
-import { getOrInsert, type History, type Value } from '../../../kernel/base/index.js'
+import type { History, Value } from '../../../kernel/base/index.js'
 import { captureStack, inspectResultUse, type ResultUse } from '../../../kernel/user-code/source/index.js'
 import { isBuiltInOperation } from '../built-in.js'
 import type { Operation } from '../operation.js'
@@ -88,7 +88,7 @@ function tryToGetRejected(
   const signs = { callsReject: false, returnsFalse: false, flagsResult: false, changesType: false }
   const onReject = (callee: typeof reject): void => {
     signs.callsReject = true
-    getOrInsert(rejectionUses, rules.step, () => inspectResultUse(captureStack(callee, STEP_FRAMES_MAX)))
+    rejectionUses.getOrInsertComputed(rules.step, () => inspectResultUse(captureStack(callee, STEP_FRAMES_MAX)))
   }
   for (const state of states)
     for (const call of calls) {

@@ -2,7 +2,7 @@
  * Chooses the result that stands for "not found" in a user's specification. A pass counts only if the specification
  * can tell that result from a key that exists.
  */
-import { getOrInsert, sameValue, showValue, type Value, valueKey } from '../../../kernel/base/index.js'
+import { sameValue, showValue, type Value, valueKey } from '../../../kernel/base/index.js'
 import { operationNames } from '../formats/fields.js'
 import { type Operation, operationOf } from '../operation.js'
 import { Pairs } from '../pairs.js'
@@ -57,7 +57,7 @@ export class MissingKeys {
     const { probe } = this.own
     const { calls, changes } = this.#sample
     if (changes.length === 0) return true
-    return getOrInsert(this.#canFail, valueKey([read.f, read.output!]), () =>
+    return this.#canFail.getOrInsertComputed(valueKey([read.f, read.output!]), () =>
       changes.some(({ call: write, state }) => {
         const inputs = [read.input, write.output ?? null, ...partsOf(write.input)]
         return [read, ...inputs.map((input) => ({ ...write, input })), ...(calls.get(read.f) ?? [])]
@@ -71,7 +71,8 @@ export class MissingKeys {
   #mayBeStored(read: SampleCall): boolean {
     const { output = null } = read
     if (output === null) return false
-    const writes = getOrInsert(this.#writes, output, () => this.#writesOf(output)).get(this.#objectOf(read)) ?? []
+    const writes =
+      this.#writes.getOrInsertComputed(output, () => this.#writesOf(output)).get(this.#objectOf(read)) ?? []
     return writes.some((write) => write.invoked < read.completed! && this.own.probe.acceptsAfter(write, read))
   }
 
@@ -86,7 +87,7 @@ export class MissingKeys {
       if (!partsOf(call.input).some((part) => sameValue(part, value))) continue
       const object = this.#objectOf(call)
       const identity = valueKey([object, call.f, call.input])
-      if (!seen.has(identity)) getOrInsert(writes, object, () => []).push(call)
+      if (!seen.has(identity)) writes.getOrInsertComputed(object, () => []).push(call)
       seen.add(identity)
     }
     return writes

@@ -1,5 +1,5 @@
 /** Some calls of a history, and states that they lead to, on which to try a user's specification. */
-import { getOrInsert, type History, type HistoryEvent } from '../../../kernel/base/index.js'
+import type { History, HistoryEvent } from '../../../kernel/base/index.js'
 import { type Operation, operationOf } from '../operation.js'
 import type { Call } from '../specification.js'
 import { EventTable, eventTypes } from '../table.js'
@@ -44,7 +44,7 @@ export function sampleOf(events: History | EventTable, probe: SpecificationProbe
     const invoked = invocations.get(process)!
     const operation = operationOf(at, eventAt(invoked), invoked, eventAt(at), at)
     const call = { ...operation, output: operation.output ?? null }
-    getOrInsert(calls, f, () => []).push(call)
+    calls.getOrInsertComputed(f, () => []).push(call)
     const next = operations[f]!.kind === 'read' ? undefined : probe.changeOf(state, call)
     if (next === undefined) continue
     state = next

@@ -9,7 +9,6 @@
  *   omitted row counts as a read of every version that does not match;
  * - a transaction with all reads of its writes.
  */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { type Value, valueKey } from '../../history/index.js'
 import type { Access, Transaction } from '../../history/transactions.js'
 import { explainsRead, type TransactionHistory } from '../observations/index.js'
@@ -165,7 +164,7 @@ class InstalledValues {
   readonly #values = new Map<string, Value[]>()
 
   add({ status }: Transaction, { type, key, value = null }: Access): void {
-    if (type === 'write' && status !== 'aborted') getOrInsert(this.#values, valueKey(key), () => []).push(value)
+    if (type === 'write' && status !== 'aborted') this.#values.getOrInsertComputed(valueKey(key), () => []).push(value)
   }
 
   /** Whether a step is an omitted row, and one of the values does not match its predicate. */

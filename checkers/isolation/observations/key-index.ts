@@ -1,5 +1,5 @@
 /** The keys of a register history with their versions, indexed for predicate reads. */
-import { getOrInsert, initialOf, isList, isRecord } from '../../../kernel/base/index.js'
+import { initialOf, isList, isRecord } from '../../../kernel/base/index.js'
 import { Numbering } from '../../../kernel/base/integers/index.js'
 import { HistoryError, showValue, type Value, valueKey } from '../../history/index.js'
 import {
@@ -120,7 +120,7 @@ export class KeyIndex {
   }
 
   #between(low: Ordered, high: Ordered): readonly Value[] {
-    const sorted = getOrInsert(this.#sorted, typeof low, () =>
+    const sorted = this.#sorted.getOrInsertComputed(typeof low, () =>
       (this.keys.values.filter((key) => typeof key === typeof low) as Ordered[]).sort((a, b) => (a < b ? -1 : 1)),
     )
     let [first, end] = [0, sorted.length]
@@ -164,7 +164,7 @@ export class KeyIndex {
   #keysWithValue(value: Value): readonly number[] {
     if (this.#byValue.size === 0)
       for (const [id, versions] of this.#versions.entries())
-        for (const name of new Set(versions.map(valueKey))) getOrInsert(this.#byValue, name, () => []).push(id)
+        for (const name of new Set(versions.map(valueKey))) this.#byValue.getOrInsertComputed(name, () => []).push(id)
     return this.#byValue.get(valueKey(value)) ?? []
   }
 }

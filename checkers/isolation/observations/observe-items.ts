@@ -1,6 +1,5 @@
 /** Builds `Observations` from a history whose steps are all on single keys. */
 
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { HistoryError } from '../../history/index.js'
 import { Candidates } from './candidates.js'
 import { chainsOf, noChains } from './chains.js'
@@ -137,7 +136,7 @@ function readsOf(columns: Columns, reads: Reads, { count, transactionOf, nodeOf 
   const lists = new Map<readonly number[], Int32Array>()
   for (const [read, writers] of reads.candidates) {
     const toNodes = () => Int32Array.from(writers, (writer) => (writer < 0 ? writer : nodeOf[writer]!))
-    candidates.add(read, getOrInsert(lists, writers, toNodes), nodeOf[columns.transaction[reads.step[read]!]!]!)
+    candidates.add(read, lists.getOrInsertComputed(writers, toNodes), nodeOf[columns.transaction[reads.step[read]!]!]!)
   }
   return { readStart, readKey, readWriter, readAccess, isOmitted, candidates }
 }

@@ -5,7 +5,6 @@
  * key is a read of some version that does not match. If no version of a key matches, the query may have seen whichever
  * one a level requires, so that read is left out.
  */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { HistoryError, sameValue, type Transaction, valueKey } from '../../history/index.js'
 import type { RowPredicate } from '../../history/predicates.js'
 import type { Access } from '../../history/transactions.js'
@@ -55,7 +54,7 @@ export function expandPredicateReads(history: TransactionHistory, omittedMax = O
       })
     if (rows === undefined) return
     isTruncated ||= omitted > omittedMax || index.tested > TESTS_MAX
-    const { predicate, keys } = getOrInsert(queries, valueKey(given), () => ({
+    const { predicate, keys } = queries.getOrInsertComputed(valueKey(given), () => ({
       predicate: given as RowPredicate,
       keys: isTruncated ? [] : index.matchingKeys(given as RowPredicate, position),
     }))

@@ -1,6 +1,6 @@
 /** Finds the possible writers of a register read. */
 
-import { getOrInsert, initialOf } from '../../../kernel/base/index.js'
+import { initialOf } from '../../../kernel/base/index.js'
 import { UNKNOWN } from '../../../kernel/base/integers/index.js'
 import { sameValue, type Value } from '../../history/index.js'
 import { matchesRow, type RowPredicate } from '../../history/predicates.js'
@@ -60,10 +60,13 @@ export class Resolver {
   resolve(step: number, read: Access): number {
     const { key, transaction } = this.columns
     if (read.isOmitted) {
-      const byKey = getOrInsert(this.#writersOfOmitted, read.predicate!, () => new Map<number, readonly number[]>())
+      const byKey = this.#writersOfOmitted.getOrInsertComputed(
+        read.predicate!,
+        () => new Map<number, readonly number[]>(),
+      )
       return this.#choose(
         step,
-        getOrInsert(byKey, key[step]!, () => this.#writers(step, read)),
+        byKey.getOrInsertComputed(key[step]!, () => this.#writers(step, read)),
       )
     }
     const version = this.#versionOf(step, read)
@@ -75,7 +78,7 @@ export class Resolver {
       return this.#isInstalled(write) && transaction[write] !== transaction[step] ? transaction[write]! : UNRESOLVED
     return this.#choose(
       step,
-      getOrInsert(this.#writersOfVersion, version, () => this.#writers(step, read)),
+      this.#writersOfVersion.getOrInsertComputed(version, () => this.#writers(step, read)),
     )
   }
 

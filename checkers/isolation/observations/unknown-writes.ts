@@ -5,7 +5,7 @@
  * An unrecorded write of a register may have any value, also one that the key has had before. The elements of a list are
  * unique, so an unrecorded append explains only an element that nobody else appended.
  */
-import { getOrInsert, initialOf, isList, sameValue } from '../../../kernel/base/index.js'
+import { initialOf, isList, sameValue } from '../../../kernel/base/index.js'
 import { type Transaction, type Value, valueKey } from '../../history/index.js'
 import { comparisonsOf, matchesRow } from '../../history/predicates.js'
 import type { Access } from '../../history/transactions.js'
@@ -51,8 +51,8 @@ export class UncertainReads implements UnknownWriteCases {
         if (writer === undefined || (realTime && completed < transactions[writer]!.invoked!)) continue
         if (!dependsOnWrite(accesses, at) || isExplained(access)) continue
         if (this.writer < 0) this.writer = writer
-        getOrInsert(this.#byKey, id, () => []).push(access)
-        getOrInsert(this.#byReader, reader, () => new Set()).add(at)
+        this.#byKey.getOrInsertComputed(id, () => []).push(access)
+        this.#byReader.getOrInsertComputed(reader, () => new Set()).add(at)
       }
     }
   }
@@ -66,7 +66,7 @@ export class UncertainReads implements UnknownWriteCases {
       for (const id of new Set(covered)) {
         if (!this.#byKey.has(id)) continue
         if (++count > max) return undefined
-        getOrInsert(writersByKey, id, () => []).push(writer)
+        writersByKey.getOrInsertComputed(id, () => []).push(writer)
       }
     }
     return [...writersByKey].flatMap(([id, writers]) => {

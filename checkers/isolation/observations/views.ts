@@ -1,5 +1,4 @@
 /** Derives observations with fewer constraints, for the search. Nodes keep their numbers; reads and keys do not. */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { Int32Vector } from '../../../kernel/base/integers/index.js'
 import { Candidates } from './candidates.js'
 import { AMBIGUOUS_WRITER, INITIAL, type Observations } from './observations.js'
@@ -15,7 +14,7 @@ const itemViews = new WeakMap<Observations, Observations>()
  * as a read of an extra key which only the candidates write.
  */
 export function withoutPredicateAntiDependencies(seen: Observations): Observations {
-  return getOrInsert(itemViews, seen, () => {
+  return itemViews.getOrInsertComputed(seen, () => {
     const { readKey, readWriter, isOmitted, candidates } = seen
     const keys = [...seen.keys]
     const extraKeys = new Map<Int32Array | number, number>()
@@ -25,8 +24,8 @@ export function withoutPredicateAntiDependencies(seen: Observations): Observatio
       const source = readWriter[read] === AMBIGUOUS_WRITER ? candidates.shared(read) : readWriter[read]!
       const writers = typeof source === 'number' ? [source] : source
       if (writers[0] === INITIAL) return DROPPED
-      return getOrInsert(extraKeys, source, () => {
-        for (const writer of writers) getOrInsert(extraWrites, writer, () => []).push(keys.length)
+      return extraKeys.getOrInsertComputed(source, () => {
+        for (const writer of writers) extraWrites.getOrInsertComputed(writer, () => []).push(keys.length)
         return keys.push(null) - 1
       })
     }

@@ -5,7 +5,7 @@
  * predecessor sets.
  */
 
-import { getOrInsert, initialOf } from '../../../kernel/base/index.js'
+import { initialOf } from '../../../kernel/base/index.js'
 import { type RecordedTransactions, type Transaction, type Value, valueKey } from '../../history/index.js'
 
 export const FIRST = 0
@@ -50,7 +50,7 @@ const cache = new WeakMap<RecordedTransactions, HistoryFacts>()
 
 /** @throws Error for a malformed history, such as one with a duplicate append */
 export function factsOf(history: RecordedTransactions): HistoryFacts {
-  return getOrInsert(cache, history, () => new FactCollector(history).facts())
+  return cache.getOrInsertComputed(history, () => new FactCollector(history).facts())
 }
 
 class FactCollector {

@@ -4,7 +4,6 @@
  * The level holds iff the transactions have an order in which each read follows one of its possible writers: that order
  * also serves as the version order. Placing a transaction never blocks another, so any greedy order will do.
  */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { AMBIGUOUS_WRITER, INITIAL, type Observations } from '../observations/index.js'
 
 /** A writer, or a list of possible writers that several reads share. */
@@ -18,7 +17,7 @@ export function hasCommittedWitness({ count, readStart, readWriter, candidates }
     for (let read = readStart[node]!; read < readStart[node + 1]!; read += 1) {
       const source = readWriter[read] === AMBIGUOUS_WRITER ? candidates.shared(read) : readWriter[read]!
       if ((typeof source === 'number' ? source : source[0]) === INITIAL) continue
-      getOrInsert(waitingReaders, source, () => []).push(node)
+      waitingReaders.getOrInsertComputed(source, () => []).push(node)
       unexplainedReads[node]! += 1
     }
   const sourcesOf = Array.from({ length: count }, (): Source[] => [])

@@ -3,7 +3,6 @@
  * overlapping transactions as Wing & Gong's search for a linearization does. Without real time, it follows file order.
  * Failure proves nothing.
  */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import type { Limits } from '../../verdict.js'
 import { AMBIGUOUS_WRITER, INITIAL, NONE, type Observations, writtenBy } from '../observations/index.js'
 
@@ -67,7 +66,7 @@ class SerialRun {
     this.#previous = this.#next.slice()
     for (const node of [...transactionOf.keys()].sort((a, b) => this.#begins[a]! - this.#begins[b]!)) {
       if (!this.#isCommitted(node)) {
-        for (const key of writtenBy(seen, node)) getOrInsert(this.#indeterminate, key, () => []).push(node)
+        for (const key of writtenBy(seen, node)) this.#indeterminate.getOrInsertComputed(key, () => []).push(node)
         continue
       }
       this.#previous[node] = this.#previous[count]!

@@ -2,7 +2,6 @@
  * Detects impossible values: those never inserted, or already removed as often as they were inserted. Counting follows
  * return order, so a reported operation is wrong in every linearization.
  */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { type Operation, type Value, valueKey } from '../../history/index.js'
 import { callOf, type Problem } from '../search/index.js'
 import type { SequentialSpecification, ValueEffects } from '../specifications/index.js'
@@ -42,7 +41,7 @@ export function findImpossibleValue<State>(
   const usesByValue = new Map<string, ValueUses>()
   const usesOf = (value: Value): ValueUses => {
     const key = valueKey(value)
-    return getOrInsert(usesByValue, key, () => ({ puts: [], takes: [] }))
+    return usesByValue.getOrInsertComputed(key, () => ({ puts: [], takes: [] }))
   }
   const seen: { readonly operation: Operation; readonly traffic: ValueEffects }[] = []
   if (all.some((operation) => attemptedEffectsOf(specification, operation) === undefined)) return undefined

@@ -1,5 +1,4 @@
 /** An instrumented model in which one expression is changed. Observers and properties keep the original code. */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import type { AnyProtocol } from '../../../kernel/index.js'
 import { wrapAllHandlers } from '../../../kernel/internal.js'
 import { protocolOf, wrapActions } from '../../../kernel/machine-adapter/internal.js'
@@ -42,6 +41,6 @@ export function withChangedExpression(
   const bound = new Map<AnyProperty, AnyProperty>()
   return {
     protocol: protocolOf(changed),
-    bind: (property) => getOrInsert(bound, property, () => propertyFor(changed, property)),
+    bind: (property) => bound.getOrInsertComputed(property, () => propertyFor(changed, property)),
   }
 }

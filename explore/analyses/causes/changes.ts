@@ -1,6 +1,6 @@
 /** The changes of one expression that are tried on a counterexample. They are applied by the probes, without reloading. */
 import { isRecord } from 'immutable'
-import { getOrInsert, hasPlainPrototype } from '../../../kernel/base/index.js'
+import { hasPlainPrototype } from '../../../kernel/base/index.js'
 import {
   calleeNameOf,
   comparandOf,
@@ -39,11 +39,12 @@ const OTHER_STRINGS_MAX = 4
 /** Lists the changes of the expressions in a log, in order of their first evaluation. `sites` are those of the whole model. */
 export function listChanges(log: readonly Evaluation[], sites: readonly Site[]): ExpressionChange[] {
   const evaluations = new Map<Site, Evaluation[]>()
-  for (const each of log) if (each.site.kind === 'value') getOrInsert(evaluations, each.site, () => []).push(each)
+  for (const each of log)
+    if (each.site.kind === 'value') evaluations.getOrInsertComputed(each.site, () => []).push(each)
   const strings = new Map<string | undefined, Set<string>>()
   for (const site of sites)
     if (site.kind === 'value' && stringOf(site.node) !== undefined)
-      getOrInsert(strings, slotOf(site), () => new Set()).add(stringOf(site.node)!)
+      strings.getOrInsertComputed(slotOf(site), () => new Set()).add(stringOf(site.node)!)
   return [...evaluations].flatMap(([site, seen]) =>
     [...operatorEdits(seen[0]!), ...valueEdits(site, seen), ...stringEdits(site, strings)].map(
       ([replacement, apply]): ExpressionChange => ({ site, replacement, apply }),

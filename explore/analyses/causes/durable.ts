@@ -3,7 +3,6 @@
  * result is advice, so the changed model must keep the other promises of its suite too.
  */
 import { isNodeStop } from '../../../kernel/base/events/index.js'
-import { getOrInsert } from '../../../kernel/base/index.js'
 import type { AnyProtocol } from '../../../kernel/index.js'
 import { type AnyProperty, isLiveness } from '../../../properties/index.js'
 import type { DurableFields, Trace } from '../../../traces/index.js'
@@ -42,8 +41,8 @@ export function findDurableFields(
       const others = properties.filter((each) => !isLiveness(each) && each.appliesTo?.(system.cluster.config) !== false)
       if (!recheckRuns(near, new Judge(system), [...new Set([property, ...others])]).hasPassed) return false
       const key = JSON.stringify([candidate.role, candidate.fields, setting, properties.map(({ name }) => name)])
-      const known = getOrInsert(suiteRechecks, protocol, () => new Map<string, boolean>())
-      return getOrInsert(known, key, () => keepsPromises(changed, promises))
+      const known = suiteRechecks.getOrInsertComputed(protocol, () => new Map<string, boolean>())
+      return known.getOrInsertComputed(key, () => keepsPromises(changed, promises))
     }) === true
   for (const all of forgottenFields(trace, protocol)) {
     const alone = all.fields.map((field) => ({ ...all, fields: [field] })).find(passes)

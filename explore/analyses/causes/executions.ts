@@ -1,5 +1,4 @@
 /** Records what the handler of a step executes, by calling it again in an instrumented model. */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { type Run, type System, systemKind } from '../../../kernel/index.js'
 import { callAt } from './handlers.js'
 import type { Site } from './instrument.js'
@@ -27,7 +26,7 @@ export class Executions {
     const known = this.#byReaction.get(run.system) ?? new Map<number, Execution>()
     this.#byReaction.set(run.system, known)
     const call = callAt(run, at)
-    return call && getOrInsert(known, call.reaction, () => recordExecution(this.probes, call.repeat))
+    return call && known.getOrInsertComputed(call.reaction, () => recordExecution(this.probes, call.repeat))
   }
 
   /** By the steps that a report shows, which leave out the choice of an initial state. */

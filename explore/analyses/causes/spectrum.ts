@@ -2,7 +2,6 @@
  * Compares failing with passing runs. Code is suspicious if the failing runs execute it and the passing ones do not.
  * Source: the Ochiai coefficient, in Abreu, Zoeteweij and van Gemund, "On the Accuracy of Spectrum-based Fault Localization".
  */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import type { Run } from '../../../kernel/index.js'
 import type { Evaluation, Execution, Executions } from './executions.js'
 import type { Site } from './instrument.js'
@@ -45,7 +44,7 @@ export class Spectrum {
 
   #featureOf(evaluation: Evaluation): Feature {
     const unseen = (): Feature => ({ failing: 0, passing: 0 })
-    const outcomes = getOrInsert(this.#features, evaluation.site, () => [unseen(), unseen()] as const)
+    const outcomes = this.#features.getOrInsertComputed(evaluation.site, () => [unseen(), unseen()] as const)
     return outcomes[evaluation.value && isCondition(evaluation) ? 1 : 0]
   }
 }

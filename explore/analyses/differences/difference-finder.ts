@@ -1,5 +1,4 @@
 /** Collects the steps of a changed model's runs and searches, and then compares each distinct one with the base. */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { type AnyProtocol, type Budgets, catchModelError, type State, type System } from '../../../kernel/index.js'
 import type { StepListener } from '../../judging/coverage/index.js'
 import { StepComparison } from './step-comparison.js'
@@ -71,8 +70,8 @@ export class DifferenceFinder implements StepListener {
   #compareSystem(): void {
     const [system, taken] = [this.#system, [...this.#taken]]
     if (system === undefined) return
-    const byBase = getOrInsert(comparisons, system, () => new Map<AnyProtocol, StepComparison>())
-    const comparison = getOrInsert(byBase, this.base, () => new StepComparison(system, this.base))
+    const byBase = comparisons.getOrInsertComputed(system, () => new Map<AnyProtocol, StepComparison>())
+    const comparison = byBase.getOrInsertComputed(this.base, () => new StepComparison(system, this.base))
     const ids = this.#isSearch ? [...taken, ...withheldInSearch(system, taken)] : taken
     const differs =
       ids.some((id) => comparison.isKnownToDiffer(id)) || comparison.differsIn(ids, this.options.shouldStop)

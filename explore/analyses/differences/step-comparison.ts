@@ -4,7 +4,6 @@
  * Two steps are equal if they leave the same state, disk and timers, and send and respond the same. Added timers, and added fields
  * of states and messages, do not count, since they matter only once a step acts on them. Neither do the labels of choices.
  */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { type AnyProtocol, catchModelError, type ErasedRole, ModelError, System } from '../../../kernel/index.js'
 import {
   entryOf,
@@ -45,7 +44,7 @@ export class StepComparison {
     private readonly own: System,
     private readonly original: AnyProtocol,
   ) {
-    this.#values = getOrInsert(valuesByModel, own.cluster.protocol.definition, () => new BaseValues())
+    this.#values = valuesByModel.getOrInsertComputed(own.cluster.protocol.definition, () => new BaseValues())
     const built = catchModelError(() => baseSystemFor(own, original))
     const ids = built instanceof ModelError ? [] : built.cluster.nodes.map(({ id }) => id)
     this.#nodes = own.cluster.nodes.map(({ id }) => ids.indexOf(id))

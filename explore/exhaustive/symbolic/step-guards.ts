@@ -1,5 +1,4 @@
 /** The preconditions that depend on several nodes, as filters of whole words. They mirror the kernel's `enabledEvents`. */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import type { State } from '../../../kernel/index.js'
 import { hasDueWork } from '../../../kernel/internal.js'
 import { FLAG } from '../../../kernel/system/index.js'
@@ -37,10 +36,10 @@ export class StepGuards {
     const { cluster, at } = this.alphabet.system
     const [partition, clocks] = [context[at.partition]!, context.slice(at.time, at.network).join()]
     const punctual = cluster.clock!.punctual
-      ? getOrInsert(this.#dueFilters, clocks, () => this.#dueFilter(context))(set)
+      ? this.#dueFilters.getOrInsertComputed(clocks, () => this.#dueFilter(context))(set)
       : set
     if (!cluster.clock!.synchronous) return punctual
-    return getOrInsert(this.#tickFilters, partition, () => this.#tickFilter(partition))(punctual)
+    return this.#tickFilters.getOrInsertComputed(partition, () => this.#tickFilter(partition))(punctual)
   }
 
   #dueFilter(context: State): WordFilter {

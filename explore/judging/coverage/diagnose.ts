@@ -5,7 +5,6 @@
 
 import { isImmutable, isRecord } from 'immutable'
 import { isCrashStop, STOPPING_FAULTS } from '../../../kernel/base/events/index.js'
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import {
   type DiagnosticReport,
@@ -142,7 +141,7 @@ class Diagnoser {
   /** Names a state's Record class, and the classes nested directly in it. */
   #nameClasses(state: unknown, prefix: string): void {
     if (!isRecord(state)) return
-    getOrInsert(this.#places, recordKeys(state), () => new Set<string>()).add(prefix)
+    this.#places.getOrInsertComputed(recordKeys(state), () => new Set<string>()).add(prefix)
     if (this.#prefixes.has(recordKeys(state))) return
     this.#prefixes.set(recordKeys(state), prefix)
     this.#changed.set(recordKeys(state), new Set())

@@ -1,6 +1,6 @@
 /** Finds comparisons with a string that the model never produces, but that is a typo away from one that it does. */
 import { OBSERVED_TYPES } from '../../../kernel/base/events/index.js'
-import { findTypo, getOrInsert } from '../../../kernel/base/index.js'
+import { findTypo } from '../../../kernel/base/index.js'
 import { type Diagnostics, declarationOf, makeWarning, type SourceFile } from '../../../kernel/guards/index.js'
 import type { Json } from '../../../kernel/index.js'
 import { EVENT_TYPES } from '../../../kernel/system/index.js'
@@ -96,6 +96,6 @@ export class MisspeltTextDetector {
 
   #codeOf(property: Named): ReadonlySet<SyntaxNode> {
     const read = () => new Set(usedByProperty(property.name, declarationOf(property)).nodes)
-    return getOrInsert(this.#predicateCode, property, read)
+    return this.#predicateCode.getOrInsertComputed(property, read)
   }
 }

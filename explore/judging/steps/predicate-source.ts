@@ -17,7 +17,7 @@ function splitFunction(predicate: Predicate): { parameters: string[]; list: stri
   return { parameters: flat.split(',').map((each) => each.trim().replace('…', '{}')), list, body }
 }
 
-const patternOf = (name: string): string => `(?<![\\w$.])${name.replaceAll('$', '\\$&')}(?![\\w$])`
+const patternOf = (name: string): string => `(?<![\\w$.])${RegExp.escape(name)}(?![\\w$])`
 const isName = (text: string | undefined): text is string => /^[\w$]+$/.test(text ?? '')
 
 /** Whether the predicate refers to `before` or `after`, as opposed to the event alone. */

@@ -1,7 +1,6 @@
 /** The fairness labels of the steps of protocols and machines, and their default fairness. */
 
 import { EVENT, KINDS, RECOVERIES, recoveriesNeeded } from '../../../kernel/base/events/index.js'
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { kindOf, nodeOf, operandOf, type System, timerOf } from '../../../kernel/index.js'
 import type { MachineSystem } from '../../../kernel/machine/index.js'
 import { type ActionInstance, type ActionMessage, machineOf, START } from '../../../kernel/machine-adapter/internal.js'
@@ -24,7 +23,7 @@ export const defaultFairNames = (actions: readonly ActionInstance[]): string[] =
 
 /** With plain actions, this serves to find violations, and gives no pass (see `unstated-fairness.ts`). */
 export const machineFairness = (system: MachineSystem): Fairness =>
-  getOrInsert(machineDefaults, system, () => ({ weak: defaultFairNames(system.actions) }))
+  machineDefaults.getOrInsertComputed(system, () => ({ weak: defaultFairNames(system.actions) }))
 
 /** The fairness that a property declares, or else the default for its kind of model. An inherited one gains the added timers. */
 export function fairnessOf(
@@ -84,8 +83,8 @@ function describeEvent(system: System, event: number): FairnessLabel {
 const knownLabels = new WeakMap<System, Map<number, FairnessLabel>>()
 
 export function fairnessLabelOf(system: System, event: number): FairnessLabel {
-  const known = getOrInsert(knownLabels, system, () => new Map<number, FairnessLabel>())
-  return getOrInsert(known, event, () => describeEvent(system, event))
+  const known = knownLabels.getOrInsertComputed(system, () => new Map<number, FairnessLabel>())
+  return known.getOrInsertComputed(event, () => describeEvent(system, event))
 }
 
 /** Whether the fairness assumption covers the event. */

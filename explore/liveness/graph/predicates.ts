@@ -1,5 +1,4 @@
 /** Evaluates the goal or the trigger of a liveness property in the states of a cluster. */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { declarationOf, makeWarning } from '../../../kernel/guards/index.js'
 import type { AnyView, State } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
@@ -13,9 +12,9 @@ const invariants = new WeakMap<Condition, Map<string, AnyProperty>>()
 
 /** A predicate of a liveness property, in the form by which a judge memoises it. */
 export function asInvariant({ name, lemma = false }: Property, condition: Condition): AnyProperty {
-  const known = getOrInsert(invariants, condition, () => new Map<string, AnyProperty>())
+  const known = invariants.getOrInsertComputed(condition, () => new Map<string, AnyProperty>())
   const holds = condition as (view: AnyView) => boolean
-  return getOrInsert(known, `${lemma} ${name}`, (): AnyProperty => ({ kind: 'always', name, holds, lemma }))
+  return known.getOrInsertComputed(`${lemma} ${name}`, (): AnyProperty => ({ kind: 'always', name, holds, lemma }))
 }
 
 /**

@@ -1,6 +1,5 @@
 /** The quotient of the explored state graph under a state equivalence. */
 
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { Int32Vector as Ints, Sequences } from '../../../kernel/base/integers/index.js'
 import { EVENT, kindOf } from '../../../kernel/index.js'
 import { stateFrom } from '../../../kernel/system/index.js'
@@ -116,7 +115,7 @@ export class StateGraph {
         if (taken !== undefined && !stutters && this.#exceedsBound(state, event)) this.extrapolated.add(vertex)
         // The outcomes of one step follow each other.
         if (label === lastLabel && wasStuttering !== stutters)
-          getOrInsert(this.partlyStuttering, label, () => []).push(vertex)
+          this.partlyStuttering.getOrInsertComputed(label, () => []).push(vertex)
         lastLabel = label
         wasStuttering = stutters
         taken?.set(label, `${taken.get(label) ?? ''} ${target}`)

@@ -5,7 +5,6 @@
  * (Groce et al., 2012): with a fixed order of steps, and most optional steps left out, it soon becomes periodic.
  */
 
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { isPersistence } from '../../../kernel/base/property-kinds/index.js'
 import type { ChosenEvent, Run, State } from '../../../kernel/index.js'
 import { wideAlternatives } from '../../../kernel/system/draws/index.js'
@@ -207,7 +206,7 @@ export class AvoidingWalk {
   }
 
   #drawFor(label: number): { readonly priority: number; readonly isOffered: boolean } {
-    return getOrInsert(this.#draws, label, () => ({
+    return this.#draws.getOrInsertComputed(label, () => ({
       priority: this.random(),
       isOffered: this.random() < this.#policy.optionalShare,
     }))

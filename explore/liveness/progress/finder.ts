@@ -1,6 +1,5 @@
 /** Looks for stalls among reachable states. */
 
-import { getOrInsert } from '../../../kernel/base/index.js'
 import type { Run, State, System } from '../../../kernel/index.js'
 import { catchModelError } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
@@ -104,7 +103,7 @@ export function findLikelyStall(
 function groupByIgnoredTimers(judge: Judge, properties: readonly AnyProperty[]): AnyProperty[][] {
   const groups = new Map<string, AnyProperty[]>()
   for (const property of properties)
-    getOrInsert(groups, judge.ignoredTimersOf(property).join(), () => []).push(property)
+    groups.getOrInsertComputed(judge.ignoredTimersOf(property).join(), () => []).push(property)
   return [...groups.values()]
 }
 

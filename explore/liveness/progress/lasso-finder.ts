@@ -1,7 +1,6 @@
 /** Looks for a fair cycle that violates a liveness property, by continuing a random or guided run of a protocol or a machine. */
 
 import seedrandom from 'seedrandom'
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { isPersistence } from '../../../kernel/base/property-kinds/index.js'
 import {
   type AnyView,
@@ -83,7 +82,7 @@ export class LassoFinder {
 
   get #validator(): RunValidator {
     const { judge } = this.tables
-    return getOrInsert(this.#validators, judge, () => runValidatorsOf(this.property, judge)[0]!)
+    return this.#validators.getOrInsertComputed(judge, () => runValidatorsOf(this.property, judge)[0]!)
   }
 
   /** Returns the lasso on this finder's system, if it violates the property. */

@@ -1,6 +1,5 @@
 /** Shrinks a lasso that a run found. */
 import seedrandom from 'seedrandom'
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { catchModelError, ModelError, type Run } from '../../../kernel/index.js'
 import { shrinkRun, withoutDetours } from '../../../traces/index.js'
 import type { LassoRun } from '../graph/concretise.js'
@@ -67,7 +66,7 @@ function firstLassoIn(run: Run, validator: RunValidator, graph: LazyGraph): Lass
       visits.clear()
       continue
     }
-    const earlier = getOrInsert(visits, graph.vertexOf(state), () => [])
+    const earlier = visits.getOrInsertComputed(graph.vertexOf(state), () => [])
     for (const start of length === run.length ? [length, ...earlier] : earlier) {
       const lasso = { run: run.prefix(length), start }
       const path = lassoPathOf(lasso, validator.steps)

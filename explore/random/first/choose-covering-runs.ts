@@ -7,7 +7,6 @@
  * search first collects the cases, and steers towards those with new items. A greedy cover then picks the runs.
  */
 
-import { getOrInsert } from '../../../kernel/base/index.js'
 import type { AnyProtocol } from '../../../kernel/index.js'
 import type { RandomSource } from '../../walks/schedulers/index.js'
 import { seededSource } from '../../walks/seeded-source.js'
@@ -79,7 +78,7 @@ function inferFieldTypes(configurations: readonly SearchedConfiguration[]): Fiel
   const inference = new TypeInference()
   const classifiers = new Map<ConfigurationSearch, Situations>()
   const onStep: SearchGuide['onStep'] = (search, _, id) => {
-    const situations = getOrInsert(classifiers, search, () => new Situations(search.system))
+    const situations = classifiers.getOrInsertComputed(search, () => new Situations(search.system))
     const reaction = search.system.reactions.reaction(id)
     const [input, after] = [situations.summaryOfInput(reaction), situations.summaryOfNode(reaction.after)]
     const sources = input === undefined ? [after] : [after, input]
@@ -140,7 +139,7 @@ class CaseCollector implements SearchGuide {
   onStep(search: ConfigurationSearch, saved: SavedState, reaction: number): boolean {
     const { byReaction, rare } = this.#casesOf(search)
     const rareBefore = rare.length
-    const met = getOrInsert(byReaction, reaction, () => this.#classify(search, saved, reaction))
+    const met = byReaction.getOrInsertComputed(reaction, () => this.#classify(search, saved, reaction))
     met.visits++
     this.caseAt.set(saved.path!, met)
     const isBetter = (saved.budget - met.saved.budget || met.saved.depth - saved.depth) > 0
@@ -159,7 +158,7 @@ class CaseCollector implements SearchGuide {
   }
 
   #casesOf(search: ConfigurationSearch): CasesOfSearch {
-    return getOrInsert(this.#bySearch, search, () => ({
+    return this.#bySearch.getOrInsertComputed(search, () => ({
       situations: new Situations(search.system, this.types),
       byReaction: new Map(),
       rare: [],
@@ -174,7 +173,7 @@ class CaseCollector implements SearchGuide {
       situations.summaryOfNode(reaction.before),
       situations.summaryOfInput(reaction),
     )
-    return getOrInsert(this.#cases, [...across, ...within].reduce(combine, situation), () => {
+    return this.#cases.getOrInsertComputed([...across, ...within].reduce(combine, situation), () => {
       const added = { situation, across, within, search, saved, visits: 0 }
       const newItems = itemsOf(added).filter((item) => this.holders[item]!++ === 0)
       if (newItems.length > 0) rare.push(added)

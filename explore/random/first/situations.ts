@@ -5,7 +5,6 @@
  *
  * A situation is named by a hash that holds no node id and no raw number, so it has the same name in every configuration.
  */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import type { System } from '../../../kernel/index.js'
 import { type Reaction, STIMULUS, stimulusKind, stimulusOperand } from '../../../kernel/system/index.js'
 import { combine, type FieldTypes, Summariser, type Summary } from '../guided/summary.js'
@@ -48,7 +47,7 @@ export class Situations {
   }
 
   summaryOfNode(local: number): Summary {
-    return getOrInsert(this.#locals, local, () => {
+    return this.#locals.getOrInsertComputed(local, () => {
       const { locals, cluster } = this.system
       const node = locals.nodeOf(local)
       return this.#summariser.summarise(locals.stateOf(local), cluster.nodes[node]!.role, locals.hiddenOf(node))
@@ -56,7 +55,7 @@ export class Situations {
   }
 
   summaryOfMessage(envelope: number): Summary {
-    return getOrInsert(this.#messages, envelope, () => {
+    return this.#messages.getOrInsertComputed(envelope, () => {
       const body = this.system.messages.bodyOf(envelope)
       return this.#summariser.summarise(body, `message ${body.type}`)
     })

@@ -2,7 +2,6 @@
  * The states that a guided search saves for their conflicts (see `ConflictDetector`). A cell is the multiset of a state's conflicts
  * of one kind. Selection prefers rare kinds, which tend to be a few steps from a violation of agreement.
  */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { pick, type RandomSource } from '../../walks/schedulers/scheduler.js'
 import type { ValueConflict } from './conflicts.js'
 import type { SavedState } from './corpus.js'
@@ -40,7 +39,7 @@ export class ConflictCorpus {
     for (const { kind, detail } of conflicts) hashes.set(kind, ((hashes.get(kind) ?? 0) + detail) | 0)
     // Sorted, because selection depends on the order in which the kinds were added.
     for (const [id, hash] of [...hashes].sort(([a], [b]) => a - b)) {
-      const kind = getOrInsert(this.#kinds, id, newKind)
+      const kind = this.#kinds.getOrInsertComputed(id, newKind)
       if (kind.lastRollout !== rollout) kind.rollouts++
       kind.lastRollout = rollout
       this.#save(kind, hash, saved)

@@ -8,7 +8,6 @@
  * Hashes depend on content, and on neither interned ids nor the order of a collection, so they survive a rebuild of the system.
  */
 import { type Record as ImmutableRecord, is, isList, isMap, isRecord, isSet } from 'immutable'
-import { getOrInsert } from '../../../kernel/base/index.js'
 import type { State, System } from '../../../kernel/index.js'
 import { fieldsOf } from '../../../kernel/value/index.js'
 import { Fingerprints, mixA } from '../../judging/coverage/fingerprint.js'
@@ -47,8 +46,8 @@ export class ComparableFields {
   readonly #groups = new Map<string, string>()
 
   observe(field: string, valueHash: number): void {
-    const own = getOrInsert(this.#groups, field, () => field)
-    const other = this.#groups.get(getOrInsert(this.#fieldByValue, valueHash, () => field))!
+    const own = this.#groups.getOrInsertComputed(field, () => field)
+    const other = this.#groups.get(this.#fieldByValue.getOrInsertComputed(valueHash, () => field))!
     if (own === other) return
     for (const [each, group] of this.#groups) if (group === own) this.#groups.set(each, other)
   }
@@ -87,9 +86,9 @@ export class ConflictDetector {
     }
     const found: ValueConflict[] = []
     for (const node of this.system.cluster.nodes.keys()) {
-      const known = getOrInsert(this.#conflicts, state[node]!, () => new Map<number, readonly ValueConflict[]>())
+      const known = this.#conflicts.getOrInsertComputed(state[node]!, () => new Map<number, readonly ValueConflict[]>())
       for (let other = 0; other <= node; other++)
-        found.push(...getOrInsert(known, state[other]!, () => this.#compare(state[node]!, state[other]!)))
+        found.push(...known.getOrInsertComputed(state[other]!, () => this.#compare(state[node]!, state[other]!)))
     }
     return found
   }
@@ -107,7 +106,7 @@ export class ConflictDetector {
   }
 
   #claimsOf(local: number): readonly Claim[] {
-    return getOrInsert(this.#claims, local, () => {
+    return this.#claims.getOrInsertComputed(local, () => {
       const { locals, cluster } = this.system
       const node = locals.nodeOf(local)
       const root = { field: cluster.nodes[node]!.role, keys: '', status: '', numbers: [] }

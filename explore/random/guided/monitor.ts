@@ -1,6 +1,5 @@
 /** Evaluates the undecided properties along the rollouts of a guided search. */
 
-import { getOrInsert } from '../../../kernel/base/index.js'
 import {
   type ClassifiedProperty,
   classifyProperty,
@@ -150,7 +149,7 @@ export class Monitor {
     for (const property of this.#open) {
       if (!isLiveness(property)) continue
       this.#cycleTables ??= new CycleTables(judge.system)
-      const searches = getOrInsert(this.#lassos, property.name, () =>
+      const searches = this.#lassos.getOrInsertComputed(property.name, () =>
         LassoFinder.allOf(judge.system, property, this.#cycleTables).map((finder) => ({ finder, repairSteps: 0 })),
       )
       // The instances of a property take turns.

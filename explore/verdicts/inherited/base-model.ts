@@ -4,7 +4,6 @@
  * A comparison of the two is fair only if nothing but their code differs. So the base gets the nodes, workload,
  * network, clock and fault budgets of the changed model, translated into its own names.
  */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { type AnyProtocol, System, type SystemOptions } from '../../../kernel/index.js'
 import { optionsIn } from '../../../kernel/system/workload/index.js'
 import { Judge } from '../../judging/judge.js'
@@ -36,7 +35,7 @@ export class BaseModel {
 
   /** Throws `ModelError` if the base cannot run in the scenario of `changed`. */
   judgeFor(changed: System): Judge {
-    return getOrInsert(this.#judges, changed, () => {
+    return this.#judges.getOrInsertComputed(changed, () => {
       const protocol = recordingSettings(this.protocolFor(changed), this.settingsRead)
       return new Judge(new System(protocol, this.optionsFor(changed)))
     })

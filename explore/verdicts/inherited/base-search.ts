@@ -6,7 +6,6 @@
  * shows that the anomaly is inherited (`applies`). Only a complete search without one shows that it is new (`lapsed`).
  */
 import seedrandom from 'seedrandom'
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { isLiveness, isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
 import {
   catchModelError,
@@ -103,8 +102,8 @@ export class BaseSearch {
   /** Decides whether the base can violate the property by any steps, with the operations of the violation's system. */
   decide(violation: ViolatingRun): BaseAnswer {
     const conditions = this.#conditionsOf(violation)
-    const answers = getOrInsert(this.#answers, violation.stem.system, () => new Map<string, BaseAnswer>())
-    return getOrInsert(answers, `${violation.type} ${conditions.key}`, () => {
+    const answers = this.#answers.getOrInsertComputed(violation.stem.system, () => new Map<string, BaseAnswer>())
+    return answers.getOrInsertComputed(`${violation.type} ${conditions.key}`, () => {
       const answer = catchModelError((): BaseAnswer => {
         if (this.sharesSteps(violation)) return INHERITED
         const first = this.#decideUnder(violation, conditions)
@@ -122,7 +121,7 @@ export class BaseSearch {
   /** A quick probe mistakes a slow base for a stalled one. The full probe is costly, so one confirmation serves its conditions. */
   #isConfirmedUnder({ key }: RunConditions, found: ViolatingRun, judge: Judge): boolean {
     if (found.type !== 'stall') return true
-    const confirmed = getOrInsert(this.#confirmedStalls, judge, () => new Set<string>())
+    const confirmed = this.#confirmedStalls.getOrInsertComputed(judge, () => new Set<string>())
     if (!confirmed.has(key) && isConfirmed(found, judge)) confirmed.add(key)
     return confirmed.has(key)
   }
@@ -149,7 +148,7 @@ export class BaseSearch {
    * evidence (`accountsFor`): a stall that is not proved may be no violation at all, so it excuses only another stall.
    */
   #witnessIn(run: Run, judge: Judge, violation: ViolatingRun, conditions: RunConditions): ViolatingRun | undefined {
-    const found = getOrInsert(this.#finders, judge, () => violationFinder(judge, this.property))(run)
+    const found = this.#finders.getOrInsertComputed(judge, () => violationFinder(judge, this.property))(run)
     return found && conditions.allowsRun(found.run) && accountsFor(found, violation) ? found : undefined
   }
 

@@ -5,7 +5,6 @@
  * Shrinking removes operations, and each smaller workload needs a system and a judge of its own. One instance serves
  * all properties of a comparison, so that those are built only once.
  */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { isLiveness } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, type Run, replayEnabled, System } from '../../../kernel/index.js'
 import { listedRun } from '../../../kernel/internal.js'
@@ -39,7 +38,7 @@ export class ChangedModel {
   }
 
   #judgeOf({ system }: Run): Judge {
-    return getOrInsert(this.#judges, system, () => new Judge(system))
+    return this.#judges.getOrInsertComputed(system, () => new Judge(system))
   }
 
   /**
@@ -47,8 +46,8 @@ export class ChangedModel {
    * a listed workload, so that the base is given the same operations and no others.
    */
   violationIn(run: Run, property: AnyProperty): ViolatingRun | undefined {
-    const finders = getOrInsert(this.#finders, run.system, () => new Map<AnyProperty, ViolationFinder>())
-    const violation = getOrInsert(finders, property, () => violationFinder(this.#judgeOf(run), property))(run)
+    const finders = this.#finders.getOrInsertComputed(run.system, () => new Map<AnyProperty, ViolationFinder>())
+    const violation = finders.getOrInsertComputed(property, () => violationFinder(this.#judgeOf(run), property))(run)
     return violation && run.system.cluster.isOpen ? this.#listed(violation) : violation
   }
 
@@ -132,7 +131,7 @@ export class ChangedModel {
           checkPurity: false,
           ...(workload && { workload }),
         }
-        const system = getOrInsert(this.#systems, JSON.stringify(options), () => {
+        const system = this.#systems.getOrInsertComputed(JSON.stringify(options), () => {
           const built = catchModelError(() => new System(protocol, options))
           return built instanceof System ? built : undefined
         })

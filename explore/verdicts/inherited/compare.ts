@@ -12,7 +12,7 @@
  * of those are shrunk, and the base is searched for each. `applies` therefore covers the violations that were compared,
  * and is no proof that the change adds none.
  */
-import { getOrInsert, listText, shownNames } from '../../../kernel/base/index.js'
+import { listText, shownNames } from '../../../kernel/base/index.js'
 import { isLiveness } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, protocolName, Run } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
@@ -112,7 +112,10 @@ class Comparer {
     // property that was. With several there is nothing definite to compare with. A single one is compared, and can
     // excuse a violation, but cannot show that one is new.
     if (base.candidates !== undefined && base.candidates.length > 1) return { ...result, ...unpaired(base.candidates) }
-    const model = getOrInsert(this.#bases, base.protocol, () => new BaseModel(base.protocol, this.sampler.system))
+    const model = this.#bases.getOrInsertComputed(
+      base.protocol,
+      () => new BaseModel(base.protocol, this.sampler.system),
+    )
     const search = new BaseSearch(model, base.property, options)
     const isSuspect = (violation: ViolatingRun): boolean => options.shouldStop() || !search.sharesSteps(violation)
     const first = this.#candidateOf(given)

@@ -3,7 +3,6 @@
  * needs to know, because a fault on such a message has no exact counterpart in the base. The fields of messages are not
  * declared at run time, so those of the base are learnt from its random runs.
  */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { catchModelError, type System } from '../../../kernel/index.js'
 import { seededSource } from '../../walks/seeded-source.js'
 import { walk } from '../../walks/walk.js'
@@ -36,7 +35,7 @@ export class MessageFields {
     const { messages } = this.#system
     walk(this.#system, seededSource(`message fields ${index}`), RUNS.depth)
     for (; this.#noted < messages.size; this.#noted++) {
-      const fields = getOrInsert(this.#byType, messages.typeOf(this.#noted), () => new Set<string>())
+      const fields = this.#byType.getOrInsertComputed(messages.typeOf(this.#noted), () => new Set<string>())
       for (const field of Object.keys(messages.bodyOf(this.#noted))) fields.add(field)
     }
   }

@@ -5,7 +5,7 @@
  * the base would do nothing, and every violation would look like a new anomaly. Two operations are paired if they stand
  * at the same position of the same client, in corresponding configurations.
  */
-import { getOrInsert, isRecord, listText } from '../../../kernel/base/index.js'
+import { isRecord, listText } from '../../../kernel/base/index.js'
 import { type AnyProtocol, canonicalText, catchModelError, ModelError, toJson } from '../../../kernel/index.js'
 import { handledBy, namesOnlyIn } from '../../../kernel/protocol/changes/index.js'
 import { perConfig } from '../../../kernel/system/index.js'
@@ -66,7 +66,7 @@ export class OperationPairs {
     this.#baseShapes = new Set(workloads.flat(2).map(shapeOf))
     for (const [{ f }, original] of this.#missing.length === 0 ? [] : scenarios.flatMap((each) => this.#pairsIn(each)))
       if (!this.#baseNames.includes(f) && this.#missing.includes(original.f))
-        getOrInsert(this.#replaced, f, () => new Set<string>()).add(original.f)
+        this.#replaced.getOrInsertComputed(f, () => new Set<string>()).add(original.f)
   }
 
   /** An operation counts as renamed only if it has replaced exactly one. Any other keeps its name. */

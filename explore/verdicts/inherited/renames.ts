@@ -5,7 +5,7 @@
  * The base must still be run in the same scenario and follow the same steps, so the pairs of names are inferred from
  * the two definitions.
  */
-import { getOrInsert, hasPlainPrototype } from '../../../kernel/base/index.js'
+import { hasPlainPrototype } from '../../../kernel/base/index.js'
 import type { AnyProtocol, ScheduledEvent } from '../../../kernel/index.js'
 import { handledBy, pairRenamed, renamedRoles } from '../../../kernel/protocol/changes/index.js'
 import { acceptsConfig } from './accepts-config.js'
@@ -14,8 +14,8 @@ import { contentTextOf, type DeclaredOperation, OperationPairs } from './operati
 const known = new WeakMap<object, WeakMap<object, Renames>>()
 
 export function renamesOf(own: AnyProtocol, base: AnyProtocol): Renames {
-  const byBase = getOrInsert(known, own.definition, () => new WeakMap<object, Renames>())
-  return getOrInsert(byBase, base.definition, () => new Renames(own, base))
+  const byBase = known.getOrInsertComputed(own.definition, () => new WeakMap<object, Renames>())
+  return byBase.getOrInsertComputed(base.definition, () => new Renames(own, base))
 }
 
 export class Renames {
@@ -53,7 +53,7 @@ export class Renames {
       const handlingRoles = new Map<string, string[]>()
       for (const role of Object.keys(roles))
         for (const name of handledBy(roles, role, table))
-          getOrInsert(handlingRoles, name, () => []).push(this.roleInBase(role))
+          handlingRoles.getOrInsertComputed(name, () => []).push(this.roleInBase(role))
       return handlingRoles
     })
     const isAlike = (name: string, former: string): boolean =>

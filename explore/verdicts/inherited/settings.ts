@@ -5,7 +5,6 @@
  * For example, the base may be expected to return stale reads because R + W ≤ N. If a variant computes its own quorums
  * and never reads R or W, that reason describes only the base, and the variant's stale read may be a bug of its own.
  */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import {
   type AnyProtocol,
   canonicalText,
@@ -31,7 +30,7 @@ function recordingConfig(config: object, read: Set<string>): object {
 export function recordingSettings(protocol: AnyProtocol, read: Set<string>): AnyProtocol {
   const contexts = new WeakMap<object, object>()
   const recordingContext = (context: { readonly config: object }): object =>
-    getOrInsert(contexts, context, () =>
+    contexts.getOrInsertComputed(context, () =>
       Object.create(Object.getPrototypeOf(context), {
         ...Object.getOwnPropertyDescriptors(context),
         config: { value: recordingConfig(context.config, read), enumerable: true },

@@ -1,5 +1,5 @@
 /** Finds given secrets in text, whole or cut short. The time does not grow with their number: a history may have one in each operation. */
-import { escapePattern, spellingsOf } from './redactor.js'
+import { spellingsOf } from './redactor.js'
 import { DISTINCTIVE_LENGTH_MIN } from './rule.js'
 
 /** `secret` is undefined for a fragment that several secrets share. */
@@ -31,7 +31,7 @@ export class SecretFinder {
     this.#lengths = [...new Set(texts.map(({ length }) => length))].sort((a, b) => b - a)
     this.#prefixes = new Set(texts.map((text) => text.slice(0, DISTINCTIVE_LENGTH_MIN)))
     const hasPattern = this.#prefixes.size > 0 && this.#prefixes.size <= PATTERN_PREFIXES_MAX
-    this.#candidates = hasPattern ? new RegExp([...this.#prefixes].map(escapePattern).join('|'), 'g') : /./gs
+    this.#candidates = hasPattern ? new RegExp([...this.#prefixes].map(RegExp.escape).join('|'), 'g') : /./gs
   }
 
   replace(text: string, replacer: SecretReplacer): string {

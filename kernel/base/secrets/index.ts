@@ -18,5 +18,5 @@ export {
   maskWithoutNumbers,
 } from './mask.js'
 export { protocolNames, rememberProtocolNames } from './names.js'
-export { createRedactor, escapePattern, percentDecoded, type Redactor, SUBSTRING_LENGTH_MIN } from './redactor.js'
+export { createRedactor, percentDecoded, type Redactor, SUBSTRING_LENGTH_MIN } from './redactor.js'
 export { isDistinctive, isSecret, MASK, PLAIN_VALUE } from './rule.js'

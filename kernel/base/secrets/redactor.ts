@@ -18,8 +18,6 @@ export function percentDecoded(text: string): string {
   }
 }
 
-export const escapePattern = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&')
-
 const inJson = (text: string): string => JSON.stringify(text).slice(1, -1)
 
 /**
@@ -46,7 +44,7 @@ export function createValueRedactor(secrets: readonly string[]): Redactor {
   const patterns = [...new Set(secrets.flatMap(spellingsOf))]
     .sort((a, b) => b.length - a.length)
     .map((secret) => {
-      const literal = escapePattern(secret)
+      const literal = RegExp.escape(secret)
       return secret.length < SUBSTRING_LENGTH_MIN ? `(?<!\\w)${literal}(?!\\w)` : literal
     })
   const known = patterns.length === 0 ? undefined : new RegExp(patterns.join('|'), 'g')

@@ -4,7 +4,6 @@
  */
 
 import { isImmutable, isSeq } from 'immutable'
-import { getOrInsert } from '../../base/lookup.js'
 import type { Callee } from '../../user-code/location.js'
 import { callUnguarded } from '../../user-code/scope.js'
 import { referencesTo } from '../../user-code/source/bindings.js'
@@ -37,7 +36,7 @@ export function separateRepeats<T>(array: readonly T[]): readonly T[] {
     const count = counts.get(value) ?? 0
     counts.set(value, count + 1)
     if (count === 0 || !isCopyable(value)) return value
-    const copies = getOrInsert(copiesByValue, value, () => [])
+    const copies = copiesByValue.getOrInsertComputed(value, () => [])
     copies[count - 1] ??= copyShallow(value)
     return copies[count - 1] as T
   })

@@ -4,7 +4,6 @@
  */
 
 import { isList, isMap, type List } from 'immutable'
-import { getOrInsert } from '../../base/lookup.js'
 import { hasPlainPrototype } from '../../base/value.js'
 import type { Callee } from '../../user-code/location.js'
 import { guardState } from '../../user-code/scope.js'
@@ -77,7 +76,7 @@ const handlers = new WeakMap<Shape, ProxyHandler<object>>()
 
 /** Watches the members of `target` itself. The caller must hold the only reference to it. */
 export function watchShallow<T extends object>(target: T, shape: Shape): T {
-  const handler = getOrInsert(handlers, shape, () => createHandler(shape))
+  const handler = handlers.getOrInsertComputed(shape, () => createHandler(shape))
   return new Proxy<T>(target, handler)
 }
 

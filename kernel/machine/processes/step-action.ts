@@ -1,6 +1,5 @@
 /** Turns the steps and faults of one process into actions, which test and advance its position. */
 import { ModelError, unknownNameError } from '../../base/errors.js'
-import { getOrInsert } from '../../base/lookup.js'
 import { suggestName } from '../../base/nearest.js'
 import { defineInspection } from '../../guards/inspection.js'
 import { createTrapPrototype } from '../../guards/unknown-fields.js'
@@ -82,7 +81,7 @@ export class ProcessActions {
 
   /** `following` is the position after a step without `goto`, and `undefined` for a fault. */
   #take(instruction: Instruction, variables: StateVariables, following: number | undefined): unknown {
-    const state = getOrInsert(this.#states, variables, () => this.#stateOver(variables))
+    const state = this.#states.getOrInsertComputed(variables, () => this.#stateOver(variables))
     const result = instruction.code(state as never)
     if (result === false) return false
     const outcomes = (Array.isArray(result) ? result : [result]).flatMap((outcome) => {

@@ -5,7 +5,6 @@
 import { describeValue } from '../../base/describe.js'
 import { ModelError } from '../../base/errors.js'
 import { canonicalText, toJson } from '../../base/json.js'
-import { getOrInsert } from '../../base/lookup.js'
 import { anyValue, each, oneOf, range, type Variables } from '../domains.js'
 import type { ActionOrigin, ErasedAction, ErasedMachine, ProcessTranslation } from '../erased-machine.js'
 import { BLOCK_VARIABLE, LABEL_VARIABLE } from './position.js'
@@ -34,7 +33,7 @@ export function withProcesses(
     new Translation(name, flatten(config), plain.variables(config), plain.init)
   const checked = new WeakMap<object, Translation>()
   const translation = (config: never): Translation =>
-    getOrInsert(checked, config, () => {
+    checked.getOrInsertComputed(config, () => {
       const translated = translate(config)
       translated.checkNames()
       checkWrittenGotos(translated.processes, () => (Object.values(plain.configs) as never[]).flatMap(flatten))
@@ -159,7 +158,7 @@ class Translation implements ProcessTranslation {
         steps.set(action, process.hasParameter ? { values: process.ids, body } : body(process.name))
       }
       for (const fault of process.faults) {
-        const instances = getOrInsert(faults, fault.action, () => new Map<unknown, ErasedAction>())
+        const instances = faults.getOrInsertComputed(fault.action, () => new Map<unknown, ErasedAction>())
         for (const [id, actions] of byId) instances.set(id, actions.fault(fault))
       }
     }

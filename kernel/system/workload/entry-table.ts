@@ -1,5 +1,4 @@
 /** The entries of all clients, by index. A handler completes an operation by its id, which the options of an entry share. */
-import { getOrInsert } from '../../base/index.js'
 import type { Completion } from '../completions.js'
 import type { ClientWorkload, WorkloadEntry, WorkloadOperation } from './entries.js'
 
@@ -19,7 +18,7 @@ export class EntryTable {
   }
 
   noteAnswer(completion: number, operation: WorkloadOperation): void {
-    getOrInsert(this.#answered, completion, () => new Set()).add(operation)
+    this.#answered.getOrInsertComputed(completion, () => new Set()).add(operation)
   }
 
   /** The operations that a completion stands for. Of several options, these are the ones that it has ended so far. */

@@ -1,5 +1,4 @@
 /** Resolves the names in a syntax tree to their declarations. */
-import { getOrInsert } from '../../base/lookup.js'
 import { closest, isFunction, nodesWithin, type SyntaxNode } from './tree.js'
 
 const IN_PATTERN = /^(ObjectPattern\.|ArrayPattern\.|Property\.value|RestElement\.|AssignmentPattern\.left)/
@@ -32,7 +31,7 @@ const declarations = new WeakMap<SyntaxNode, ReadonlyMap<string | undefined, Syn
 /** Returns the identifier that declares `use`. Returns undefined for a global, and for anything but an identifier. */
 export function bindingOf(use: SyntaxNode | undefined, scope = use?.parent): SyntaxNode | undefined {
   if (use?.type !== 'Identifier' || scope === undefined) return undefined
-  const declared = getOrInsert(declarations, scope, () => {
+  const declared = declarations.getOrInsertComputed(scope, () => {
     const names = nodesWithin(scope).filter((node) => node.type === 'Identifier' && scopeDeclaredBy(node) === scope)
     return new Map(names.map((node) => [node.name, node]))
   })

@@ -4,7 +4,6 @@
  * relative imports, inheritance, and the objects that functions return.
  */
 import type { SourceLocation } from '../../base/errors.js'
-import { getOrInsert } from '../../base/lookup.js'
 import { bindingOf, isReference, scopeDeclaredBy } from './bindings.js'
 import { findCall, loadSource, type SourceFile } from './file.js'
 import { findExport, importedSourceOf } from './imports.js'
@@ -70,7 +69,7 @@ export class CallChain {
 
   definitionsOf(node: SyntaxNode): SyntaxNode[] {
     if (this.#open.size > 0) return this.#resolve(node).filter(isNode)
-    return getOrInsert(this.#definitions, node, () => this.#resolve(node).filter(isNode))
+    return this.#definitions.getOrInsertComputed(node, () => this.#resolve(node).filter(isNode))
   }
 
   membersOf(owner: SyntaxNode, key: string | undefined): SyntaxNode[] {

@@ -1,5 +1,4 @@
 /** Resolves the relative imports of a model's source, without a loader. */
-import { getOrInsert } from '../../base/lookup.js'
 import { isToolSource, toPath } from '../location.js'
 import { loadSource, readSourceText, type SourceFile } from './file.js'
 import { type SyntaxNode, stringOf } from './tree.js'
@@ -25,7 +24,7 @@ export function importedSourceOf(importer: SourceFile, declaration: SyntaxNode):
     const file = path === undefined || isToolSource(path) ? undefined : findModuleFile(path)
     return file === undefined ? null : loadSource(file)
   }
-  return getOrInsert(imported, declaration, load) ?? undefined
+  return imported.getOrInsertComputed(declaration, load) ?? undefined
 }
 
 /** Returns the files, and all that they import or export from by relative paths. */

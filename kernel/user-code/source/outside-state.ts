@@ -1,6 +1,5 @@
 /** Finds a property that reads what the model has written outside its state, where a search neither stores nor restores it. */
 import type { SourceLocation } from '../../base/errors.js'
-import { getOrInsert } from '../../base/lookup.js'
 import { CallChain, type CallSite } from './call-chain.js'
 import { findOuterAccesses, type OuterAccess, overlaps } from './outer-accesses.js'
 import { predicatesOf } from './property-lint.js'
@@ -16,11 +15,13 @@ const writes = new WeakMap<CallSite, readonly (OuterAccess & OutsideWrite)[]>()
 
 /** `site` declares the property, and `model` the protocol or machine and its roles. */
 export function findOutsideWrite(name: string, site: CallSite, model: readonly CallSite[]): OutsideWrite | undefined {
-  const written = model.flatMap((part) => getOrInsert(writes, part, () => writesOf(new CallChain(part, '', true))))
+  const written = model.flatMap((part) =>
+    writes.getOrInsertComputed(part, () => writesOf(new CallChain(part, '', true))),
+  )
   // Most models write nothing, which saves reading their properties.
   if (written.length === 0) return undefined
-  const byName = getOrInsert(accesses, site, () => new Map<string, readonly OuterAccess[]>())
-  const own = getOrInsert(byName, name, () => accessesOf(new CallChain(site, name, true)))
+  const byName = accesses.getOrInsertComputed(site, () => new Map<string, readonly OuterAccess[]>())
+  const own = byName.getOrInsertComputed(name, () => accessesOf(new CallChain(site, name, true)))
   const isRead = (write: OuterAccess): boolean => own.some((each) => !each.isWrite && overlaps(each, write))
   // What the property writes too is a counter or a cache, or else a mistake that direct runs find. Creating a table fills none.
   const isShared = (write: OuterAccess): boolean =>

@@ -1,7 +1,6 @@
 /** Parses JavaScript and TypeScript. The build loads both parsers on first use (tools/require-proxies.mjs). */
 import { tsPlugin } from '@sveltejs/acorn-typescript'
 import { type Options, Parser } from 'acorn'
-import { getOrInsert } from '../../base/lookup.js'
 import { callUnguarded } from '../scope.js'
 import { isFunction, linkTree, nodesWithin, type SyntaxNode } from './tree.js'
 
@@ -38,7 +37,7 @@ export function parseFunction(text: string): SyntaxNode | undefined {
     const parsed = parseProgram(code, 'js')
     return 'type' in parsed ? nodesWithin(parsed).find(isFunction) : undefined
   }
-  return getOrInsert(functions, text, () => parse(`(${text})`) ?? parse(`({${text}})`) ?? null) ?? undefined
+  return functions.getOrInsertComputed(text, () => parse(`(${text})`) ?? parse(`({${text}})`) ?? null) ?? undefined
 }
 
 function parseToJson(text: string, dialect: Dialect): string {

@@ -1,6 +1,5 @@
 /** Checks of a property's source: its predicates, and the functions that they use. */
 import type { SourceLocation } from '../../base/errors.js'
-import { getOrInsert } from '../../base/lookup.js'
 import { bindingOf, initialValueOf, isAssignee, isReference, scopeDeclaredBy } from './bindings.js'
 import { CallChain, type CallSite } from './call-chain.js'
 import { declarationOf } from './declaration.js'
@@ -85,7 +84,7 @@ export function findConstantTests(
     const slip = findLostReturn(node) ?? findUnusedTest(node) ?? findFixedComparison(node, textOf)
     return slip === undefined ? [] : { ...slip, location: chain.locate(node) }
   })
-  return [...slips, ...getOrInsert(usedPromises, property, () => findUsedPromises(property, site))]
+  return [...slips, ...usedPromises.getOrInsertComputed(property, () => findUsedPromises(property, site))]
 }
 
 /** Following imports is too slow to repeat for every configuration. */
@@ -94,7 +93,7 @@ const usedPromises = new WeakMap<Named, LocatedSlip[]>()
 const mentions = new WeakMap<SourceFile, boolean>()
 
 const mentionsPromises = ({ file }: SourceLocation): boolean =>
-  getOrInsert(mentions, loadSource(file), () => matchesWithImports(file, /\b(async|Promise)\b|\.then\b/))
+  mentions.getOrInsertComputed(loadSource(file), () => matchesWithImports(file, /\b(async|Promise)\b|\.then\b/))
 
 /** A predicate cannot wait for a promise, so any use of one is a slip. Starting something and dropping its promise is none. */
 function findUsedPromises(property: Named, site: CallSite | undefined): LocatedSlip[] {

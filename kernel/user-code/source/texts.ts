@@ -1,5 +1,4 @@
 /** The strings that some source files test for, and those that they can produce. In doubt, a string counts as produced. */
-import { getOrInsert } from '../../base/lookup.js'
 import type { SourceFile } from './file.js'
 import { calleeNameOf, comparandOf, keyName, type SyntaxNode, stringOf } from './tree.js'
 
@@ -67,7 +66,7 @@ export class SourceTexts {
     if (comparandOf(node)?.operator === 'typeof') return
     const method = methodTaking(node)
     if (comparandOf(node) !== undefined || node.role === 'SwitchCase.test' || SEARCH.test(method)) {
-      getOrInsert(this.tests, text, () => []).push({ source, node, mayBePart: SUBSTRING_SEARCH.test(method) })
+      this.tests.getOrInsertComputed(text, () => []).push({ source, node, mayBePart: SUBSTRING_SEARCH.test(method) })
       return
     }
     this.written.add(text)

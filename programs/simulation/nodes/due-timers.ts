@@ -4,7 +4,6 @@
  * it an effect. The idle probe fires it in any case, so a state that is held back here is final only if nothing would change.
  */
 import { is } from 'immutable'
-import { getOrInsert } from '../../../kernel/base/index.js'
 import type { ErasedEffect, Transition } from '../../../kernel/index.js'
 import { SandboxError } from '../sandbox/errors.js'
 import type { PollTimeout, WireTimer } from '../wire.js'
@@ -39,8 +38,8 @@ export function dueTimersOf(
     const now = timer.dueTick === undefined ? 0 : clock.now
     // Look as far ahead as the idle probe does. Otherwise a state could be non-quiescent, yet have no enabled timer.
     const rounds = program.idleRounds * (pendingOperationsOf(state).length === 0 ? 1 : HANG_FACTOR)
-    const known = getOrInsert(repetitions, step, () => new Map<string, boolean>())
-    return !getOrInsert(known, `${timer.id} ${now} ${rounds}`, () =>
+    const known = repetitions.getOrInsertComputed(step, () => new Map<string, boolean>())
+    return !known.getOrInsertComputed(`${timer.id} ${now} ${rounds}`, () =>
       program.unguarded(() => onlyRepeats(role, state, timer, Object.create(context, { now: { value: now } }), rounds)),
     )
   })

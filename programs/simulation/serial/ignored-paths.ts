@@ -4,7 +4,7 @@ export type DataPath = readonly string[]
 /** A name matches the end of a path, from the start of one of its parts. A part may itself contain dots. */
 export function ignoredPathTest(names: readonly string[]): (path: DataPath) => boolean {
   if (names.length === 0) return () => false
-  const patterns = names.map((name) => name.replace(/[^\w*]/g, '\\$&').replaceAll('*', '.*'))
+  const patterns = names.map((name) => name.split('*').map(RegExp.escape).join('.*'))
   const whole = new RegExp(`^(${patterns.join('|')})$`, 's')
   return (path) => {
     // Columns often have these names too, and a reply without them would hide most races.

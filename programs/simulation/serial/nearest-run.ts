@@ -1,5 +1,4 @@
 /** Finds the serial run that is nearest to an outcome that none has, for the explanation of a violation. */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { planOfRequests } from './attempts.js'
 import type { Entry } from './entries.js'
 import { type ObservedOutcome, observedRepliesFor } from './observed-outcome.js'
@@ -100,7 +99,7 @@ export function findNearestRun(
   const candidates = new Map<string, SerialDifference>()
   let count = 0
   for (const run of outcomes.world.runs.search(plan, NO_EARLY_TIMERS)) {
-    getOrInsert(candidates, outcomes.keyOf(run, moment), () => comparison.exactDifference(run))
+    candidates.getOrInsertComputed(outcomes.keyOf(run, moment), () => comparison.exactDifference(run))
     if (++count === CANDIDATES_MAX) break
   }
   const finalists = [...candidates.values()].sort(nearestFirst).slice(0, FINALISTS_MAX)

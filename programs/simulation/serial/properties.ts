@@ -1,6 +1,6 @@
 /** Properties that need no specification: the program, serving one request at a time, is its own. */
 
-import { getOrInsert, stringifyThrown } from '../../../kernel/base/index.js'
+import { stringifyThrown } from '../../../kernel/base/index.js'
 import { type Callee, guardState } from '../../../kernel/guards/index.js'
 import { type AnyView, ModelError, markShipped, type System } from '../../../kernel/index.js'
 import { markSimplifiable, VIEW_SOURCE, type ViewSource } from '../../../kernel/internal.js'
@@ -77,7 +77,7 @@ function serialProperty<View>(callee: Callee, options: SerialOptions<View>, rule
       if (programs === undefined)
         throw new ModelError(callee.name, 'expected the suite of a simulation, got that of another protocol')
       const settings = { ignore, statesMax: states ?? Math.ceil(STATES_DEFAULT / runtime!.stepCost) }
-      const judge = getOrInsert(judges, system!, () => new SerialJudge(system!, programs, rule, settings))
+      const judge = judges.getOrInsertComputed(system!, () => new SerialJudge(system!, programs, rule, settings))
       return use(judge, given as AnyView, scope?.property ?? rule.name)
     } catch (error) {
       // Any other exception of a predicate would count as a violation.

@@ -1,5 +1,4 @@
 /** The requests that serial runs put in order. */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import type { System } from '../../../kernel/index.js'
 import type { WorkloadOperation } from '../../../kernel/internal.js'
 import type { Cluster } from '../../../kernel/system/index.js'
@@ -10,4 +9,4 @@ type Requests = readonly (readonly WorkloadOperation[])[]
 const knownRequests = new WeakMap<Cluster, Requests>()
 
 export const requestsOf = ({ cluster }: System): Requests =>
-  getOrInsert(knownRequests, cluster, () => listedOperationsOf(cluster, 'serial runs'))
+  knownRequests.getOrInsertComputed(cluster, () => listedOperationsOf(cluster, 'serial runs'))

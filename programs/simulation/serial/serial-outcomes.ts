@@ -1,5 +1,4 @@
 /** Compares an observed outcome with that of one serial run, making only the experiments that the answer needs. */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { Numbering } from '../../../kernel/base/integers/index.js'
 import { restingNodesOf } from '../../../kernel/system/index.js'
 import { type ClockReadings, latestReadingOf } from './clock-readings.js'
@@ -119,7 +118,7 @@ export class SerialOutcomes {
     const [, shiftMs] = SHIFTS.find(([readingMs]) => latestMs >= readingMs) ?? []
     const isClockFixed = latestMs + leadMs === 0
     const key = JSON.stringify([this.keyOf(run, moment), shiftMs, isClockFixed, isThorough])
-    const template = getOrInsert(this.templates, key, () => {
+    const template = this.templates.getOrInsertComputed(key, () => {
       const experiments: TwinExperiment[] = [
         DRIFT,
         ...(shiftMs === undefined ? [] : [{ origin: 'clock', shiftMs } as const]),

@@ -1,6 +1,5 @@
 /** A private copy of a system, in which serial runs are made and read. They count for no coverage, note or warning. */
 import type { HistoryEvent } from '../../../checkers/history/index.js'
-import { getOrInsert } from '../../../kernel/base/index.js'
 import type { State, System } from '../../../kernel/index.js'
 import type { WorkloadOperation } from '../../../kernel/internal.js'
 import { restingNodesOf } from '../../../kernel/system/index.js'
@@ -57,9 +56,11 @@ export class SerialWorld {
 
   dataAt(state: State, moment: Exclude<Moment, 'replies'> = 'now'): StoredData {
     const nodes = restingNodesOf(this.system, state)
-    const now = getOrInsert(this.data, `${state.slice(0, nodes.length)} ${nodes[0]!.now}`, () =>
+    const now = this.data.getOrInsertComputed(`${state.slice(0, nodes.length)} ${nodes[0]!.now}`, () =>
       this.reader.read(nodes),
     )
-    return moment === 'now' ? now : getOrInsert(this.courses, now, () => readCourse(this.reader, nodes, now))[moment]
+    return moment === 'now'
+      ? now
+      : this.courses.getOrInsertComputed(now, () => readCourse(this.reader, nodes, now))[moment]
   }
 }

@@ -1,5 +1,4 @@
 /** Marks what is generated in the outcome of a serial run, by comparing it with its twins: the same run with other values. */
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { type GeneratedValue, generatedValuesOf, type ObservedChange, type ValueOrigin } from './generated-values.js'
 import { findTextChanges, isNumber } from './text-changes.js'
 import {
@@ -33,7 +32,7 @@ export interface TwinOutcome {
 const NO_VALUES: readonly GeneratedValue[] = []
 
 const hasWord = (text: string, word: string): boolean =>
-  new RegExp(`(?<!\\d\\.?)${word.replace(/\W/g, '\\$&')}(?!\\.?\\d)`).test(text)
+  new RegExp(`(?<!\\d\\.?)${RegExp.escape(word)}(?!\\.?\\d)`).test(text)
 
 /** For each value that the start-up has generated, the one that it has generated in the other world. */
 function counterpartsOf(own: ValueBranch, other: ValueBranch): Map<string, string[]> {
@@ -41,7 +40,7 @@ function counterpartsOf(own: ValueBranch, other: ValueBranch): Map<string, strin
   visitDifferences(own, other, {
     leaves({ text }, counterpart) {
       for (const change of findTextChanges(text, counterpart.text))
-        getOrInsert(counterparts, text.slice(change.start, change.end), () => []).push(change.other)
+        counterparts.getOrInsertComputed(text.slice(change.start, change.end), () => []).push(change.other)
     },
     unpaired() {},
   })
@@ -109,7 +108,7 @@ export class Template {
   varies(tree: ValueTree): boolean {
     if (this.unclear.has(tree)) return true
     if (isLeaf(tree)) return this.valuesOf(tree).length > 0
-    return getOrInsert(this.variable, tree, () => tree.items.some((item) => this.varies(item)))
+    return this.variable.getOrInsertComputed(tree, () => tree.items.some((item) => this.varies(item)))
   }
 
   private counts(origin: string): boolean {
@@ -131,7 +130,8 @@ export class Template {
           if (known?.includes(change.other)) continue
           if (known !== undefined) this.unclear.add(leaf)
           const isIndependent = soloTexts.some((each) => hasWord(each, change.other))
-          if (known === undefined) getOrInsert(changes, leaf, () => []).push({ ...change, origin, isIndependent })
+          if (known === undefined)
+            changes.getOrInsertComputed(leaf, () => []).push({ ...change, origin, isIndependent })
         }
       },
       unpaired: (tree) => void (this.counts(origin) && this.unclear.add(tree)),

@@ -3,7 +3,6 @@
  * a state, it is reset and the inputs that first led there are replayed. Every replay is compared with the recording.
  */
 import { hash } from 'node:crypto'
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { KernelBug } from '../../../kernel/index.js'
 import type {
   RecordedStep,
@@ -124,7 +123,7 @@ export class ServerGraph {
       if (!this.recordsByText.has(text)) this.textLength += text.length
       this.records.set(
         vertex,
-        getOrInsert(this.recordsByText, text, () => JSON.parse(text)),
+        this.recordsByText.getOrInsertComputed(text, () => JSON.parse(text)),
       )
     }
     return this.records.get(vertex)!

@@ -2,17 +2,6 @@
 
 export const times = <T>(length: number, make: (index: number) => T): T[] => Array.from({ length }, (_, i) => make(i))
 
-export function groupBy<T, K>(items: readonly T[], keyOf: (item: T) => K): Map<K, T[]> {
-  const groups = new Map<K, T[]>()
-  for (const item of items) {
-    const key = keyOf(item)
-    const group = groups.get(key)
-    if (group === undefined) groups.set(key, [item])
-    else group.push(item)
-  }
-  return groups
-}
-
 interface Load {
   /** Partitions that got anything. */
   readonly used: number
@@ -22,7 +11,7 @@ interface Load {
 
 /** `partitions` has the partition of each row. */
 export function loadOf(partitions: readonly unknown[]): Load {
-  const sizes = [...groupBy(partitions, (partition) => partition).values()].map(({ length }) => length)
+  const sizes = [...Map.groupBy(partitions, (partition) => partition).values()].map(({ length }) => length)
   return { used: sizes.length, fullest: Math.max(0, ...sizes) / Math.max(1, partitions.length) }
 }
 

@@ -7,7 +7,6 @@
  */
 import * as fc from 'fast-check'
 import { type Experiment, forAll } from './experiment.js'
-import { groupBy } from './figures.js'
 import { keyText, messyKeys, type RowKey, tablesOf } from './keys.js'
 
 interface Row {
@@ -60,7 +59,7 @@ const sameAggregates = (amounts: fc.Arbitrary<number>): Experiment =>
     tablesOf(fc.record({ key: messyKeys, amount: fc.option(amounts), spillsAfter: fc.boolean() })),
     (table) => {
       const spilled = withSpills(table)
-      for (const [key, group] of groupBy(table, (row) => row.key)) {
+      for (const [key, group] of Map.groupBy(table, (row) => row.key)) {
         const [wanted, got] = [aggregateOf(group), spilled.get(key)]
         const wrong = AGGREGATES.find((name) => wanted[name] !== got?.[name])
         if (wrong === undefined) continue

@@ -4,7 +4,6 @@
  */
 import type { FirstSearchResult } from '../../../explore/random/first/index.js'
 import type { PathStep } from '../../../explore/random/guided/index.js'
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { modelKind } from '../../../kernel/index.js'
 import type { Suite } from '../../../properties/index.js'
 import { isGeneral, type Target } from '../../loading/targets.js'
@@ -100,6 +99,6 @@ async function searchSuite(
   logVerbose(() => `the first search of ${target.name} ended as ${end} after ${spent} units of work`)
   const found = result.answer.findings.map(({ index, path }) => ({ target: planned[index]!.target, path }))
   const findings = new Map<Target, (readonly PathStep[])[]>()
-  for (const each of found) getOrInsert(findings, each.target, () => []).push(each.path)
+  for (const each of found) findings.getOrInsertComputed(each.target, () => []).push(each.path)
   return { suite: target.suite, findings, leader: end === 'found' ? found.at(-1)!.target : undefined, end }
 }

@@ -6,7 +6,6 @@
 
 import { countDistinct, mergeSketches, sketchOf } from '../../../explore/judging/coverage/index.js'
 import type { GuidedRequest, GuidedResult, GuidedStrategyName } from '../../../explore/random/guided/index.js'
-import { getOrInsert } from '../../../kernel/base/index.js'
 import type { GuidedTurn } from './plan.js'
 import type { GuidedOutput } from './result.js'
 
@@ -36,7 +35,7 @@ export class GuidedProgress {
    * a search that could not be resumed starts again. So only the steps beyond its earlier results are new.
    */
   add({ strategy, seed }: GuidedRequest, { steps, rollouts, cells }: GuidedResult): number {
-    const counted = getOrInsert(this.#searches, `${strategy} ${seed}`, () => ({ steps: 0, rollouts: 0 }))
+    const counted = this.#searches.getOrInsertComputed(`${strategy} ${seed}`, () => ({ steps: 0, rollouts: 0 }))
     const added = steps - counted.steps
     if (added < 0) return 0
     this.#cells = mergeSketches(this.#cells, cells)

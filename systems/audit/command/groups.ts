@@ -1,5 +1,5 @@
 /** Groups the verdicts of an audit, so that servers and subjects with the same findings are printed once. */
-import { type AuditSubject, groupByKey } from '../index.js'
+import type { AuditSubject } from '../index.js'
 import type { AuditPlan } from './plan.js'
 import { type AuditedPromise, selectDecisive } from './run.js'
 import { listAssumptions, listDependencies, listHazards } from './wording.js'
@@ -21,7 +21,7 @@ export interface AuditSection {
 }
 
 export const partitionByKey = <T>(items: readonly T[], keyOf: (item: T) => unknown): T[][] => [
-  ...groupByKey(items, keyOf).values(),
+  ...Map.groupBy(items, keyOf).values(),
 ]
 
 export const collectFromSubjects = (

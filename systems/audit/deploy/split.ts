@@ -1,5 +1,4 @@
 /** Detects the format of each input file and splits it into units. */
-import { groupByKey } from '../files/entry.js'
 import { type ConfigFileSet, folderOf } from '../files/file-set.js'
 import { parseHcl } from '../files/hcl.js'
 import { catchSettingsError, SettingsError } from '../files/limits.js'
@@ -83,7 +82,7 @@ export function splitIntoUnits(files: ConfigFileSet, errors: Map<string, Setting
         return { ...container, patchedAt: patchedAt ?? images.find((item) => replacesImage(item, image)) }
       })
     }),
-    ...[...groupByKey(terraform, ({ file }) => folderOf(file)).values()].flatMap((roots) =>
+    ...[...Map.groupBy(terraform, ({ file }) => folderOf(file)).values()].flatMap((roots) =>
       guard(roots[0]!.file, () => readTerraform(roots, files)),
     ),
   ]

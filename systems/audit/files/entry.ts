@@ -107,14 +107,3 @@ export const findEffective = (entries: readonly ConfigEntry[], ...names: string[
 
 export const sortByRank = (entries: readonly ConfigEntry[]): ConfigEntry[] =>
   entries.toSorted((a, b) => (a.rank ?? 0) - (b.rank ?? 0))
-
-/** Groups keep the order of their first items. */
-export function groupByKey<T, K = string>(items: readonly T[], keyOf: (item: T) => K): Map<K, T[]> {
-  const groups = new Map<K, T[]>()
-  for (const item of items) {
-    const key = keyOf(item)
-    if (!groups.has(key)) groups.set(key, [])
-    groups.get(key)!.push(item)
-  }
-  return groups
-}

@@ -4,7 +4,6 @@ import type { ConfigUnit } from '../deploy/unit.js'
 import {
   type ConfigEntry,
   findEffective,
-  groupByKey,
   ignoreEntry,
   PRECEDENCE,
   productDefaults,
@@ -84,7 +83,7 @@ function readUnit(unit: ConfigUnit, { isForced }: ReadContext): ConfigPart[] {
   const { session, objects } = readSparkSettings(unit, 'iceberg')
   const version = findArtifactVersion(source, /iceberg-(?:spark|flink)-runtime-[\d._]+[:-](\d+\.\d+(?:\.\d+)?)/)
   const groups = new Map(
-    [...groupByKey(session, ({ name }) => splitKey(name)[0])].map(([name, entries]) => [
+    [...Map.groupBy(session, ({ name }) => splitKey(name)[0])].map(([name, entries]) => [
       name,
       [...entries.flatMap(inferType), ...entries.map(normalize)],
     ]),

@@ -1,6 +1,6 @@
 /** Finds the Kafka clients in a list of keys, and identifies the library of each. */
 import type { ConfigUnit } from '../deploy/unit.js'
-import { type ConfigEntry, groupByKey, ignoreEntry, noteAt, renameEntry, toDottedName } from '../files/entry.js'
+import { type ConfigEntry, ignoreEntry, noteAt, renameEntry, toDottedName } from '../files/entry.js'
 import { filterNearest } from '../files/file-set.js'
 import { type ConfigPart, createPart } from '../reading/reader.js'
 import {
@@ -126,7 +126,7 @@ export function readKafkaClients(unit: ConfigUnit, entries: readonly ConfigEntry
     )
   if (keys.length === 0 && channels.length === 0 && !(hasAddress && unit.type !== 'container')) return []
   const library = identifyLibrary(unit, names, keys)
-  const groups = groupByKey(keys, ({ prefix }) => prefix.replace(FILLER_WORDS, ''))
+  const groups = Map.groupBy(keys, ({ prefix }) => prefix.replace(FILLER_WORDS, ''))
   for (const channel of groups.size + channels.length === 0 ? [''] : channels)
     groups.set(channel, groups.get(channel) ?? [])
   const others =

@@ -4,7 +4,7 @@ import { findEphemeralStorage } from '../deploy/operators.js'
 import type { ServerProfile } from '../deploy/server.js'
 import { readSpringProfiles } from '../deploy/spring.js'
 import { type ConfigUnit, type DocumentUnit, flattenUnit } from '../deploy/unit.js'
-import { type ConfigEntry, findEffective, groupByKey, noteAt, PRECEDENCE, renameEntry } from '../files/entry.js'
+import { type ConfigEntry, findEffective, noteAt, PRECEDENCE, renameEntry } from '../files/entry.js'
 import { readFlatSettings } from '../files/properties.js'
 import { splitCommand } from '../files/shell.js'
 import { applyFallbacks, parseText } from '../files/text.js'
@@ -59,7 +59,7 @@ function readToolOutput(unit: ConfigUnit): ConfigPart[] {
     'output',
     (text) => parseDescribeOutput(text).entries,
   ).filter(({ name }) => name !== '')
-  const groups = groupByKey(entries, ({ topic, broker }) =>
+  const groups = Map.groupBy(entries, ({ topic, broker }) =>
     topic === undefined ? `broker ${broker}` : `topic ${topic}`,
   )
   const hasSeveralBrokers = new Set(entries.flatMap(({ broker }) => broker ?? [])).size > 1

@@ -1,6 +1,6 @@
 /** Reads topic definitions: KafkaTopic and Terraform resources and `kafka-topics --create`. */
 import type { DocumentUnit } from '../deploy/unit.js'
-import { type ConfigEntry, deriveEntry, groupByKey, noteAt, renameEntry, withRank } from '../files/entry.js'
+import { type ConfigEntry, deriveEntry, noteAt, renameEntry, withRank } from '../files/entry.js'
 import { readAssignmentOptions, readLongOptions, type ShellWord } from '../files/shell.js'
 import { type ConfigNode, childNode, flattenTree, nodeToEntry, selectNode, selectText } from '../files/tree.js'
 import { type ConfigPart, createPart } from '../reading/reader.js'
@@ -88,7 +88,7 @@ const countAssignedReplicas = (entry: ConfigEntry): ConfigEntry =>
 
 export function readTopicCommands(words: readonly ShellWord[]): ConfigPart[] {
   let index = 0
-  return [...groupByKey(words, ({ text }) => String(text === ';' ? ++index : index)).values()].flatMap((command) => {
+  return [...Map.groupBy(words, ({ text }) => String(text === ';' ? ++index : index)).values()].flatMap((command) => {
     const options = readLongOptions(command)
     const topic = options.find(({ name }) => name === 'topic')
     if (topic === undefined || !options.some(({ name }) => name === 'create')) return []

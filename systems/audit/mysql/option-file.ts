@@ -1,13 +1,6 @@
 /** MySQL option files, and the output of SHOW VARIABLES as a table, as separated values or row by row. */
 import type { DeployedServer } from '../deploy/server.js'
-import {
-  type ConfigEntry,
-  findEffective,
-  groupByKey,
-  ignoreEntry,
-  PRECEDENCE,
-  type SettingLine,
-} from '../files/entry.js'
+import { type ConfigEntry, findEffective, ignoreEntry, PRECEDENCE, type SettingLine } from '../files/entry.js'
 import { folderOf } from '../files/file-set.js'
 import type { ConfigText } from '../files/text.js'
 
@@ -76,7 +69,7 @@ export function readMountedOptions(
   const sorted = args.some(({ text }) => text === '--no-defaults')
     ? []
     : texts.toSorted(({ target: a = '' }, { target: b = '' }) => Number(a > b) - Number(a < b))
-  const folders = [...groupByKey(sorted, ({ target = '' }) => folderOf(target)).values()].map((own) =>
+  const folders = [...Map.groupBy(sorted, ({ target = '' }) => folderOf(target)).values()].map((own) =>
     own.flatMap((text) => {
       const unknown = `the server may not read ${text.target}: mount it in /etc/mysql/conf.d`
       return read(text).map((entry) => (isLoaded(text) ? entry : { ...entry, unknown }))

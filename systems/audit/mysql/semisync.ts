@@ -1,5 +1,5 @@
 /** Checks the files against the assumptions of semisynchronous replication: loaded plugins, and replicas that acknowledge. */
-import { type ConfigEntry, findEffective, groupByKey, isEnabledText, noteAt, sortByRank } from '../files/entry.js'
+import { type ConfigEntry, findEffective, isEnabledText, noteAt, sortByRank } from '../files/entry.js'
 import { listReplicas } from '../reading/hazards.js'
 import type { ConfigPart } from '../reading/reader.js'
 import { MARIADB_ASSUMPTION } from './settings.js'
@@ -34,7 +34,7 @@ function checkPlugin(all: readonly ConfigEntry[], role: keyof typeof PLUGINS, is
   const plugins: readonly string[] = PLUGINS[role]
   const loaded = listLoaded(entries).filter((plugin) => plugins.includes(plugin))
   // A portable file sets an option under both names, of which one is ignored.
-  const settings = groupByKey(
+  const settings = Map.groupBy(
     entries.filter((entry) => plugins.includes(pluginOf(entry))),
     ({ name }) => name.replace(/source|master|replica|slave/g, ''),
   )

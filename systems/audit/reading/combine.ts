@@ -1,5 +1,5 @@
 /** Combines the parts of one system into subjects: each server with each of its topics or tables and each of its clients. */
-import { groupByKey, noteAt } from '../files/entry.js'
+import { noteAt } from '../files/entry.js'
 import { baseNameOf, type ConfigFileSet, filterNearest, folderOf } from '../files/file-set.js'
 import { INPUT_LIMITS, SettingsError } from '../files/limits.js'
 import { addEntries, type ConfigPart, type PartRole } from './reader.js'
@@ -124,7 +124,7 @@ function layerServerFiles(servers: readonly ConfigPart[], files: ConfigFileSet):
 export function applyAmendments(parts: readonly ConfigPart[], files: ConfigFileSet): ConfigPart[] {
   const unchanged = new Set<ConfigPart>()
   const result = new Map(parts.map((part) => [part, part]))
-  for (const group of groupByKey(
+  for (const group of Map.groupBy(
     parts.filter(({ scope }) => scope),
     ({ scope }) => `${scope!.kind} ${scope!.name}`,
   ).values()) {

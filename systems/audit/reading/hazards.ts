@@ -1,5 +1,5 @@
 /** Helpers for settings that contradict an assumption of a promise. */
-import { type ConfigEntry, findEffective, groupByKey, noteAt } from '../files/entry.js'
+import { type ConfigEntry, findEffective, noteAt } from '../files/entry.js'
 import { addEntries, type ConfigPart } from './reader.js'
 
 export const listReplicas = (parts: readonly ConfigPart[]): ConfigPart[] =>
@@ -20,7 +20,7 @@ export interface AgreementRule {
 export function markDisagreements(parts: readonly ConfigPart[], rule: AgreementRule): ConfigPart[] {
   const { keyOf, names, countsAbsent, groupDescription, promises } = rule
   const notes = new Map<ConfigPart, ConfigEntry>()
-  for (const [key, group] of groupByKey(parts, (part) => keyOf(part) ?? '')) {
+  for (const [key, group] of Map.groupBy(parts, (part) => keyOf(part) ?? '')) {
     if (key === '') continue
     const countValues = (name: string): number =>
       new Set(group.flatMap(({ entries }) => findEffective(entries, name)?.text ?? (countsAbsent ? '' : []))).size

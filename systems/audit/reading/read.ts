@@ -3,7 +3,7 @@ import { noSuchName } from '../../../kernel/base/index.js'
 import { isNamedAfterProduct } from '../deploy/main-process.js'
 import { splitIntoUnits } from '../deploy/split.js'
 import type { ConfigUnit } from '../deploy/unit.js'
-import { groupByKey, noteAt } from '../files/entry.js'
+import { noteAt } from '../files/entry.js'
 import { ConfigFileSet, type SettingsLoader, splitPath } from '../files/file-set.js'
 import { SettingsError } from '../files/limits.js'
 import { type ConfigText, stripCommentLines } from '../files/text.js'
@@ -78,7 +78,7 @@ class InputReader {
     private readonly options: SubjectOptions,
   ) {
     const units = splitIntoUnits(files, this.#syntaxErrors)
-    this.#unitsByFile = groupByKey(units, ({ file }) => file)
+    this.#unitsByFile = Map.groupBy(units, ({ file }) => file)
     this.#candidates = options.system ? [options.system] : systems
     this.#readings = this.#candidates.flatMap((system) => readUnits(system, units, files, false))
     this.#readings.push(...this.#candidates.flatMap((system) => scanFiles(system, units, files)))
@@ -123,7 +123,7 @@ class InputReader {
   /** Every file that the user named must be understood. */
   #checkNamedFiles(): void {
     const { files } = this
-    const byFile = groupByKey(this.#readings, ({ source }) => source.file)
+    const byFile = Map.groupBy(this.#readings, ({ source }) => source.file)
     const recognised = [...new Set(this.#readings.map(({ system }) => system))]
     for (const source of files.inputs.filter(({ file }) => !files.isDiscovered(file))) {
       const [readings, units] = [byFile.get(source.file) ?? [], this.#unitsByFile.get(source.file) ?? []]
@@ -153,7 +153,7 @@ class InputReader {
     const excluded = parts.filter((part) => part.role === 'server' && options.isExcluded?.(nameServer(part)))
     this.#excluded.push(...excluded.map((part) => ({ file: nameServer(part), reason: 'excluded' })))
     // Each override file repeats the services of its base file that it does not change.
-    const distinct = groupByKey(parts, (part) => (part.platform === 'compose' ? JSON.stringify(part) : part))
+    const distinct = Map.groupBy(parts, (part) => (part.platform === 'compose' ? JSON.stringify(part) : part))
     return [...distinct.values()].map(([part]) => part!).filter((part) => !excluded.includes(part))
   }
 

@@ -3,7 +3,7 @@
 import { redactUrl } from '../../../runner/platform/index.js'
 import type { DeployedServer, ServerProfile } from '../deploy/server.js'
 import type { ConfigUnit } from '../deploy/unit.js'
-import { type ConfigEntry, groupByKey, renameEntry, squashName } from '../files/entry.js'
+import { type ConfigEntry, renameEntry, squashName } from '../files/entry.js'
 import type { ConfigFileSet } from '../files/file-set.js'
 import type { ShellWord } from '../files/shell.js'
 import type { ConfigText } from '../files/text.js'
@@ -149,7 +149,7 @@ export function createKeyMatcher(
 
 /** Keys found in different sections of a document have no known order, so conflicting values leave the setting unknown. */
 export const markAmbiguous = (entries: readonly ConfigEntry[]): ConfigEntry[] =>
-  [...groupByKey(entries, ({ name, rank = 0 }) => `${rank} ${name}`).values()].flatMap((group) =>
+  [...Map.groupBy(entries, ({ name, rank = 0 }) => `${rank} ${name}`).values()].flatMap((group) =>
     new Set(group.map(({ text }) => text)).size === 1
       ? group
       : group.map((entry) => ({

@@ -1,7 +1,7 @@
 /** Applies a subject's entries in order of precedence, giving its effective settings and the doubts about them. */
 import { distance } from 'fastest-levenshtein'
 import { redactUrl } from '../../../runner/platform/index.js'
-import { type ConfigEntry, formatSettingLocation, groupByKey, PRECEDENCE, sortByRank } from '../files/entry.js'
+import { type ConfigEntry, formatSettingLocation, PRECEDENCE, sortByRank } from '../files/entry.js'
 import { isPrintableName, quoteInvalidValue } from '../files/secrets.js'
 import { applyFallbacks, PLACEHOLDER } from '../files/text.js'
 import { defaultForVersion, isVersionAtLeast, type SettingValue } from '../setting.js'
@@ -82,7 +82,7 @@ export class SettingsResolver {
         if (conditions !== undefined)
           return [name, [...new Set(conditions.flatMap((setting) => bySetting.get(setting) ?? []))]]
         const relevant = notes.filter(({ promises }) => promises?.includes(name) ?? true)
-        const own = [...groupByKey(relevant, (entry) => entry[field]!)].map(([text, [first]]) =>
+        const own = [...Map.groupBy(relevant, (entry) => entry[field]!)].map(([text, [first]]) =>
           field === 'omission' ? text : `${text} ${formatOrigin(first!)}`,
         )
         return [name, [...new Set([...own, ...settings.flatMap((setting) => bySetting.get(setting) ?? []), ...common])]]

@@ -1,7 +1,7 @@
 /** Builds the subjects of one system from its parts: version, label and effective settings. */
 
 import { redactUrl } from '../../../runner/platform/index.js'
-import { type ConfigEntry, groupByKey, noteAt, PRECEDENCE } from '../files/entry.js'
+import { type ConfigEntry, noteAt, PRECEDENCE } from '../files/entry.js'
 import type { ConfigFileSet } from '../files/file-set.js'
 import { SettingsError } from '../files/limits.js'
 import { readerOf } from '../registry.js'
@@ -118,7 +118,7 @@ function disambiguate(
   subjects: readonly AuditSubject[],
   suffix: (subject: AuditSubject, index: number) => string,
 ): AuditSubject[] {
-  const groups = groupByKey(subjects, ({ label }) => label)
+  const groups = Map.groupBy(subjects, ({ label }) => label)
   return subjects.map((subject) => {
     const group = groups.get(subject.label)!
     return group.length === 1

@@ -2,7 +2,6 @@
 import {
   type ConfigEntry,
   formatSettingLocation,
-  groupByKey,
   noteAt,
   PRECEDENCE,
   squashName,
@@ -39,7 +38,7 @@ export function findUnread(
   const known = indexSettingNames(system.settings)
   const bySquashed = new Map([...known, ...Object.entries(spellings)].map(([key, name]) => [squashName(key), name]))
   const read = parts.flatMap(({ entries }) => entries).filter(({ defaultOf }) => defaultOf === undefined)
-  const readByLine = groupByKey(read, formatSettingLocation)
+  const readByLine = Map.groupBy(read, formatSettingLocation)
   const found = new Map<string, ConfigEntry>()
 
   function accountsFor(entry: ConfigEntry, spelling: string, name: string): boolean {

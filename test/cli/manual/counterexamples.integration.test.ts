@@ -1,10 +1,10 @@
 /** The counterexamples in the docs must match the output of the commands next to them. */
 import { readFileSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { quickly } from '../run.js'
 
-const FOLDER = fileURLToPath(new URL('../../../docs/', import.meta.url))
+const FOLDER = join(import.meta.dirname, '../../../docs/')
 const pages = ['guide/counterexamples.md', 'examples/kip-101.md', 'examples/double-refund.md']
 
 /** Matches the block of a `check` and the output block that follows it. A line with only `…` stands for omitted output. */

@@ -1,11 +1,10 @@
 /** `npm start`, the first command that a newcomer runs. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { folder, LONG, quickly, run } from '../run.js'
 
-const START = fileURLToPath(new URL('../../../tools/start.mjs', import.meta.url))
+const START = join(import.meta.dirname, '../../../tools/start.mjs')
 const DEMO = new URL('../../../dist/cli/demo.js', import.meta.url).href
 
 test('prints seven summary lines, one short counterexample and the path of a complete report', async () => {

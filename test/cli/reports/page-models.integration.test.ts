@@ -4,7 +4,6 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { createContext, Script } from 'node:vm'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
@@ -86,9 +85,7 @@ test('the policy of a page names the digests of its scripts and of its model, an
 })
 
 test('every suite has a prebuilt bundle for pages', () => {
-  const parts = JSON.parse(
-    readFileSync(fileURLToPath(new URL('../../../dist/parts/suites.json', import.meta.url)), 'utf8'),
-  )
+  const parts = JSON.parse(readFileSync(join(import.meta.dirname, '../../../dist/parts/suites.json'), 'utf8'))
   expect(Object.keys(parts).sort()).toEqual([...catalogue, ...actorSpecs].map(({ protocol }) => protocol.name).sort())
 })
 

@@ -1,7 +1,6 @@
 /** What a first report must get right: a fix that can be run, a plain ending, and names and lines that stay in their place. */
 import { symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { wordsOf } from '../printed-command.js'
 import { folder, quickly } from '../run.js'
@@ -37,7 +36,7 @@ export const checks = suite(payments, [always(${JSON.stringify(name)}, ({ nodes 
 
 function projectWith(source: string): string {
   const cwd = folder()
-  symlinkSync(fileURLToPath(new URL('../../../node_modules', import.meta.url)), join(cwd, 'node_modules'))
+  symlinkSync(join(import.meta.dirname, '../../../node_modules'), join(cwd, 'node_modules'))
   writeFileSync(join(cwd, 'model.ts'), source)
   return cwd
 }

@@ -1,7 +1,6 @@
 /** No report holds a secret of the model, of its settings or of a simulated program, even in a compressed part. */
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
 import { secretsInSource } from '../../../kernel/base/secrets/index.js'
@@ -258,7 +257,7 @@ test.each<[string, string, (version: number) => unknown]>([
 })
 
 test('nothing in a shipped model is taken for a secret', () => {
-  const root = fileURLToPath(new URL('../../../models', import.meta.url))
+  const root = join(import.meta.dirname, '../../../models')
   const files = readdirSync(root, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts'))
   expect(files.flatMap((file) => secretsInSource(readFileSync(join(root, file), 'utf8')))).toEqual([])
 })

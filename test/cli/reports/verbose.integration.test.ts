@@ -1,11 +1,10 @@
 /** `--verbose` logs loading, commands and stack traces, to standard error only. */
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { folder, quickly, run } from '../run.js'
 
-const REPOSITORY = fileURLToPath(new URL('../../..', import.meta.url))
+const REPOSITORY = join(import.meta.dirname, '../../..')
 
 test('leaves the results unchanged, and logs the command', async () => {
   const [plain, after, before] = await Promise.all([

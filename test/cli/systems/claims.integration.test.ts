@@ -1,7 +1,6 @@
 /** `faultline claims`, end to end. */
 import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { wordsOf } from '../printed-command.js'
 import { type Ended, expectRefused, faultline, filesIn, folder, quickly, run } from '../run.js'
@@ -81,7 +80,7 @@ test('the list and the page do not depend on the number of workers', { tags: ['l
 test('a claim whose model has changed is rechecked, exits with 1, and omits the outdated explanation', {
   tags: ['long'],
 }, async () => {
-  const [top, copy] = [fileURLToPath(new URL('../../../', import.meta.url)), folder()]
+  const [top, copy] = [join(import.meta.dirname, '../../../'), folder()]
   const model = 'examples/lock-service.ts'
   for (const part of ['dist', 'package.json', model]) cpSync(join(top, part), join(copy, part), { recursive: true })
   symlinkSync(join(top, 'node_modules'), join(copy, 'node_modules'))

@@ -1,12 +1,11 @@
 /** `faultline init` creates a complete project in a new or empty folder, or nothing at all. */
 import { chmodSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { contract } from '../contract.js'
 import { expectRefused, faultline, filesIn, folder, quickly } from '../run.js'
 
-const REPOSITORY = fileURLToPath(new URL('../../..', import.meta.url))
+const REPOSITORY = join(import.meta.dirname, '../../..')
 const FILES = [
   '.gitignore',
   '.npmrc',

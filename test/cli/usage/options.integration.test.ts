@@ -1,6 +1,6 @@
 /** Everything that is derived from the declaration of an option. */
 import { readFileSync } from 'node:fs'
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { Command } from 'commander'
 import { expect, expectTypeOf, test } from 'vitest'
 import { COMMAND_GROUPS } from '../../../cli/command-table.js'
@@ -22,7 +22,7 @@ import { campaignOptionsOf, parseCampaignOptions, sharedOptions } from '../../..
 import { jobOptionsOf } from '../../../runner/sharding/spark/options.js'
 import { quickly, run } from '../run.js'
 
-const at = (path: string): string => fileURLToPath(new URL(`../../../${path}`, import.meta.url))
+const at = (path: string): string => join(import.meta.dirname, `../../../${path}`)
 
 const options = {
   ...CHECK_OPTIONS,

@@ -1,5 +1,5 @@
 /** `mutate` on machines, with plain actions and with processes. */
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { mutate } from '../../../api/mutate.js'
 import type { MutateOutput } from '../../../runner/mutate/index.js'
@@ -13,7 +13,7 @@ import {
 } from '../models/mutated-machines.js'
 import { faultline } from '../run.js'
 
-const FILE = fileURLToPath(new URL('../models/mutated-machines.ts', import.meta.url))
+const FILE = join(import.meta.dirname, '../models/mutated-machines.ts')
 
 const statusesOf = ({ mutants }: MutateOutput) => Object.fromEntries(mutants.map(({ id, status }) => [id, status]))
 

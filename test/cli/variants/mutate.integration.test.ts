@@ -1,14 +1,13 @@
 /** `faultline mutate` on a small model, with suites of different strength. */
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { mutate } from '../../../api/mutate.js'
 import type { MutateOutput } from '../../../runner/mutate/index.js'
 import { beating, calledAccepted, looping, padded, reviewed, uncalled, uncalledAccepted } from '../models/mutated.js'
 import { faultline, folder, LONG } from '../run.js'
 
-const FILE = fileURLToPath(new URL('../models/mutated.ts', import.meta.url))
+const FILE = join(import.meta.dirname, '../models/mutated.ts')
 const run = (suite: string, ...flags: string[]) => faultline(['mutate', `${FILE}/${suite}`, ...flags], LONG)
 async function strictly(suite: string, ...flags: string[]) {
   const { code, stdout, stderr } = await run(suite, '--strict', '--json', ...flags)

@@ -1,12 +1,12 @@
 /** The expected offsets are those that kafkajs 2.2.4 handled and committed on a real broker. */
-import { fileURLToPath } from 'node:url'
+import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import type { AnyView } from '../../../kernel/index.js'
 import { partitionedLog } from '../../../programs/simulation/index.js'
 import { finallyHolds } from '../../../properties/index.js'
 import { fieldIn, observedValues, searchSimulation, simulateSource } from '../inline-program.js'
 
-const kafkajs = fileURLToPath(new URL('../../../examples/pipelines/kafkajs-stand-in.js', import.meta.url))
+const kafkajs = join(import.meta.dirname, '../../../examples/pipelines/kafkajs-stand-in.js')
 
 const protocolOf = (options: string, handler: string, faults = {}, values = 'abc') =>
   simulateSource(

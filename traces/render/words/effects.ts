@@ -1,6 +1,5 @@
 /** The effects of a step in the terminal. Unlike a page's caption, they name every changed field and use no message ids. */
 import { isNodeStop } from '../../../kernel/base/events/index.js'
-import { getOrInsert } from '../../../kernel/base/index.js'
 import { shownStep } from '../../shown-changes.js'
 import type { StateChange, TraceStep } from '../../trace.js'
 import { actorOf, type Scene } from '../scene.js'
@@ -27,7 +26,7 @@ export function changePhrases(scene: Scene, step: TraceStep, limit: WidthLimit, 
   const isDeciding = ([change]: readonly StateChange[]): boolean => fieldOf(change!) !== undefined
   return groupByNode(shownStep(scene.trace, step).changes).flatMap(([node, changes]) => {
     const fields = new Map<string | undefined, StateChange[]>()
-    for (const change of changes) getOrInsert(fields, change.path[0], () => []).push(change)
+    for (const change of changes) fields.getOrInsertComputed(change.path[0], () => []).push(change)
     const context = diffContextOf(scene, step, node)
     const lead = `${node === owner ? '' : `${node}: `}${context.isLoss ? 'forgets ' : ''}`
     const wordsOf = (field: readonly StateChange[]): string[] => {
@@ -65,7 +64,7 @@ export function sendPhrases({ flights }: Scene, { event, sent }: TraceStep, limi
   // Neither a forged message nor a copy is a send by the node.
   const own = event.type === 'forge' ? [] : sent.filter(({ copyOf }) => copyOf === undefined)
   const groups = new Map<string, typeof own>()
-  for (const message of own) getOrInsert(groups, JSON.stringify(message.body), () => []).push(message)
+  for (const message of own) groups.getOrInsertComputed(JSON.stringify(message.body), () => []).push(message)
   const texts = [...groups.values()].map((group) => {
     const { body } = group[0]!
     const isShownLater = group.some(({ id }) => (flights.get(id)?.end?.how ?? 'undeliverable') !== 'undeliverable')

@@ -5,7 +5,6 @@
  * so in every call, even for a mutant that it knows, because a call that reads other fields in an equal state counts as impure.
  */
 import { is } from 'immutable'
-import { getOrInsert } from '../../../../kernel/base/index.js'
 import type { AnyProtocol } from '../../../../kernel/index.js'
 import type { AnyMachine } from '../../../../kernel/machine/index.js'
 import {
@@ -137,7 +136,7 @@ export class ActionRecorder {
     const site = siteOfPair(generated, index)
     if (site === undefined) return
     const label = generated.process.steps[index + 1]!.keys.at(-1)!
-    const { gotos } = getOrInsert(this.#pairs, site, () => ({ label, gotos: new Set<string | null>() }))
+    const { gotos } = this.#pairs.getOrInsertComputed(site, () => ({ label, gotos: new Set<string | null>() }))
     for (const { goto } of outcomes) gotos.add((goto as string | undefined) ?? null)
   }
 }

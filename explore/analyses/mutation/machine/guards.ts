@@ -3,7 +3,6 @@
  * value, and is taken if that enables it. A value that the action itself assigns is never replaced: it is typically a program
  * counter or a bound, and the action would compute the new value from the false one.
  */
-import { getOrInsert } from '../../../../kernel/base/index.js'
 import {
   type ErasedStep,
   type PackedField,
@@ -46,7 +45,8 @@ class AlteredView extends VariablesView {
 
 const alteredViews = new WeakMap<VariablesView, AlteredView>()
 
-const alteredViewOf = (view: VariablesView): AlteredView => getOrInsert(alteredViews, view, () => new AlteredView(view))
+const alteredViewOf = (view: VariablesView): AlteredView =>
+  alteredViews.getOrInsertComputed(view, () => new AlteredView(view))
 
 /** Returns the fields that the action reads if it is disabled before it has made a choice, and otherwise none. */
 function blockingFields(step: ErasedStep, view: VariablesView): PackedField[] {

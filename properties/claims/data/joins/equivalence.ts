@@ -1,7 +1,6 @@
 /** Whether a plan returns the rows of the plain join, on small generated tables of orders (left) and customers (right). */
 import * as fc from 'fast-check'
 import { type Exhibit, type Experiment, forAll, type Table } from '../experiment.js'
-import { groupBy } from '../figures.js'
 import { keyText, overKeys, type RowKey, tablesOf } from '../keys.js'
 import { sparkPartition } from '../placement/partitioners.js'
 import {
@@ -78,7 +77,7 @@ const joinedText = ([order, customer]: Joined): string => `(${order ?? 'NULL'}, 
 /** Results are compared as multisets. */
 function difference(input: JoinCase, plan: Plan, { orders, taskName }: Presentation): Exhibit | undefined {
   const outputs = plan.map((task) => sortMergeJoin(task, input.type))
-  const [wanted, got] = [groupBy(plainJoin(input, input.type), joinedText), groupBy(outputs.flat(), joinedText)]
+  const [wanted, got] = [Map.groupBy(plainJoin(input, input.type), joinedText), Map.groupBy(outputs.flat(), joinedText)]
   const counts = [...new Set([...wanted.keys(), ...got.keys()])].map((row) => ({
     row,
     plain: wanted.get(row)?.length ?? 0,

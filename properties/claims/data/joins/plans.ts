@@ -5,7 +5,7 @@
  * Left out: the planner (plans that it would refuse can be written here, to show why), adaptive execution, compression.
  * Assumed: one task on each executor, and one string column as the join key.
  */
-import { groupBy, times } from '../figures.js'
+import { times } from '../figures.js'
 import { compareKeys, type RowKey } from '../keys.js'
 import { sparkPartition } from '../placement/partitioners.js'
 import type { JoinSide, JoinSides, Row } from './local.js'
@@ -14,7 +14,7 @@ import type { JoinSide, JoinSides, Row } from './local.js'
 export type Plan = readonly JoinSides[]
 
 function routed({ left, right }: JoinSides, tasks: number, taskOf: (row: Row) => number): Plan {
-  const [lefts, rights] = [groupBy(left, taskOf), groupBy(right, taskOf)]
+  const [lefts, rights] = [Map.groupBy(left, taskOf), Map.groupBy(right, taskOf)]
   return times(tasks, (task) => ({ left: lefts.get(task) ?? [], right: rights.get(task) ?? [] }))
 }
 

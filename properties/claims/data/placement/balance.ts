@@ -1,7 +1,7 @@
 /** How evenly keys spread, measured as the share of the fullest partition. */
 import * as fc from 'fast-check'
 import { type Draw, type Experiment, forAll, measured } from '../experiment.js'
-import { groupBy, loadOf, percent, times, withThousands } from '../figures.js'
+import { loadOf, percent, times, withThousands } from '../figures.js'
 import { keyText } from '../keys.js'
 import { kafkaPartition, rangePartition, sparkPartition } from './partitioners.js'
 
@@ -77,7 +77,7 @@ const tenStores = forAll(
   'each store gets a partition of its own',
   fc.record({ prefix: fc.constantFrom('store-', 'STORE_', 'store '), first: fc.integer({ min: 1, max: 9_999 }) }),
   ({ prefix, first }) => {
-    const byPartition = groupBy(
+    const byPartition = Map.groupBy(
       times(STORES, (i) => `${prefix}${first + i}`),
       (id) => kafkaPartition(id, STORES),
     )
