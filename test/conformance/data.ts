@@ -1,6 +1,6 @@
 /** Locates the public histories, which belong to other projects and are not part of this repository. */
 import { existsSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { resolve } from 'node:path'
 
 const configured = process.env.FAULTLINE_CONFORMANCE_DATA
 
