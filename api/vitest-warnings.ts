@@ -1,6 +1,11 @@
 /** The warnings and notes that follow the last test of a suite. */
 import { summariseCheck, type TargetOutcome, uncountedFailuresOf } from '../runner/check/index.js'
-import { failedWorldText, programProofNotes, warningLines } from '../runner/check/wording/index.js'
+import {
+  failedWorldText,
+  programProofNotes,
+  undecidedInWorldsTexts,
+  warningLines,
+} from '../runner/check/wording/index.js'
 import { configName } from '../runner/loading/index.js'
 import { effectNotes, skippedDeadlinesTexts, unreachedConstantsTexts } from '../runner/summary/index.js'
 import { findTitle } from '../traces/index.js'
@@ -15,10 +20,13 @@ export function closingLines(checks: SuiteChecks): string[] {
   ]
   // The check of one configuration cannot tell whether another, or a world, reaches a constant.
   const constants = unreachedConstantsTexts(checks.hasSharedCheck ? outcomes : [{ worlds: separateWorlds.worlds }])
+  const undecided = [...outcomes, separateWorlds].flatMap(({ worlds }) =>
+    undecidedInWorldsTexts(checks.suite.properties, worlds),
+  )
   return [
     ...warningLines(outcomes, settings.verbose === true),
     ...programProofNotes(outcomes),
-    ...[...skippedDeadlinesTexts(outcomes), ...constants].map((text) => `note: not checked: ${text}`),
+    ...[...skippedDeadlinesTexts(outcomes), ...undecided, ...constants].map((text) => `note: not checked: ${text}`),
     ...warnings.map((text) => `warning: ${text}`),
   ]
 }

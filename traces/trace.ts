@@ -99,6 +99,8 @@ interface RaisedBounds {
   readonly config: string | object
   /** The new value of each bound that was raised. */
   readonly bounds: Readonly<Record<string, number>>
+  /** Present if the cluster was enlarged too: the new value of each field that counts nodes. */
+  readonly nodes?: Readonly<Record<string, number>>
 }
 
 export interface TraceOrigin {

@@ -30,6 +30,7 @@ import {
   raisedBoundsText,
   skippedWorlds,
   type Unchecked,
+  undecidedInWorldsTexts,
   unprovedPasses,
   worldsText,
 } from '../../runner/check/wording/index.js'
@@ -306,7 +307,8 @@ export function uncheckedSettings(
   if (target.caughtBy !== null || isUnbuilt) return []
   const settings = findUnchecked('check', outcomes.map(settingOf), context.faults, context.failingFaults?.get(target))
   const constants = unreachedConstantsTexts(outcomes).map((what) => ({ what }))
-  return [...settings, ...skippedWorlds(target, context), ...constants]
+  const undecided = outcomes.flatMap(({ worlds }) => undecidedInWorldsTexts(target.suite.properties, worlds))
+  return [...settings, ...skippedWorlds(target, context), ...undecided.map((what) => ({ what })), ...constants]
 }
 
 export const uncheckedLead = ({ what, command, isExample }: Unchecked): string =>

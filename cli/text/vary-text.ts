@@ -11,7 +11,7 @@ import {
   type VaryContext,
   type VaryOutcome,
 } from '../../runner/check/vary/index.js'
-import { raisedBoundsText, worldsText } from '../../runner/check/wording/index.js'
+import { raisedBoundsText, undecidedInWorldsTexts, worldsText } from '../../runner/check/wording/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { count, escapeInvisible, withCommas } from '../../traces/render/index.js'
 import { counterexamplesText, runsToDraw } from './counterexample-text.js'
@@ -42,6 +42,9 @@ export function variedText(outcome: VaryOutcome, context: VaryContext, style: St
     ...(outcome.raisedBounds?.length
       ? [`  ${colors.dim(escapeInvisible(raisedBoundsText(outcome.raisedBounds)))}`]
       : []),
+    ...undecidedInWorldsTexts(target.suite.properties, outcome.worlds).map(
+      (text) => `  ${colors.dim(escapeInvisible(`not checked: ${text}`))}`,
+    ),
     ...scenarioWarningLines(target.name, summary).map(escapeInvisible),
   ]
   const checked = flags.quiet ? undefined : failure?.outcome

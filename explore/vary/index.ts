@@ -14,6 +14,7 @@ export type { ShrunkWorld, WorldFailure } from './shrink-world.js'
 export { type ScenarioPins, ScenarioSpace } from './space.js'
 export { type ScenarioSummary, summariseScenarios, type VariedProperty } from './tally.js'
 export { joinExtents, NO_WORLDS, type WorldExtent } from './world-extent.js'
+export type { ClearedSuspicions } from './world-progress.js'
 export {
   failsToo,
   type SharedFailure,

@@ -119,7 +119,7 @@ class WorldShrinker {
     const runs = this.context.runsIn(config, scales)
     if (runs === undefined) return false
     const fails = this.#follows(candidate, runs) || this.#failsAfresh(candidate, runs)
-    this.#work += runs.work
+    this.#work += runs.work + runs.reserveWork
     if (fails) this.#current = { ...candidate, runs }
     return fails
   }

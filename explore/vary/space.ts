@@ -1,6 +1,6 @@
 /** The scenarios that a suite allows, derived from the declarations of its protocol. */
 import { BUDGETS, isBound, isPartOfCrash, RECOVERIES } from '../../kernel/base/events/index.js'
-import { isLiveness, isReachability } from '../../kernel/base/property-kinds/index.js'
+import { isSafety } from '../../kernel/base/property-kinds/index.js'
 import { type AnyField, type AnyProtocol, catchModelError, ModelError, samplesOf } from '../../kernel/index.js'
 import { buildCluster, type Cluster, type WorkloadJson } from '../../kernel/system/index.js'
 import { type AnyProperty, propertiesFor, type Suite } from '../../properties/index.js'
@@ -105,22 +105,18 @@ export class ScenarioSpace {
   }
 
   /**
-   * The safety properties that must hold in a configuration, of those that are checked. There are none if a condition of the
+   * The properties of this class that must hold in a configuration, of those that are checked. There are none if a condition of the
    * suite throws for it, since it was then not written for such a configuration.
    */
-  promisesIn(config: string | object): AnyProperty[] {
-    const promises = catchModelError(() => this.#promisesIn(config))
+  promisesIn(config: string | object, isOfClass: (property: AnyProperty) => boolean = isSafety): AnyProperty[] {
+    const promises = catchModelError(() => this.#promisesIn(config, isOfClass))
     return promises instanceof ModelError ? [] : promises
   }
 
-  #promisesIn(config: string | object): AnyProperty[] {
+  #promisesIn(config: string | object, isOfClass: (property: AnyProperty) => boolean): AnyProperty[] {
     const expectedOf = expectationsIn(this.suite, config)
     return propertiesFor(this.suite, config).filter(
-      (each) =>
-        this.properties.includes(each) &&
-        !isLiveness(each) &&
-        !isReachability(each) &&
-        requiredOutcome(expectedOf(each)) === 'holds',
+      (each) => this.properties.includes(each) && isOfClass(each) && requiredOutcome(expectedOf(each)) === 'holds',
     )
   }
 

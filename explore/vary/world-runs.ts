@@ -4,7 +4,7 @@
  * The runs are the numbered ones of an ordinary check of that configuration, which can therefore repeat any of them.
  */
 import { LimitExceeded, stepsOfWideWork } from '../../kernel/base/index.js'
-import { isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
+import { isLiveness, isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, catchModelError, ModelError, type Run, type State } from '../../kernel/index.js'
 import { buildCluster } from '../../kernel/system/index.js'
 import { CatchUpError } from '../../kernel/system/time/index.js'
@@ -13,10 +13,10 @@ import { followSteps, labelsOf, settle } from '../../traces/follow/index.js'
 import { embeddedSchedules } from '../../traces/shrink/index.js'
 import { announceRun } from '../judging/coverage/index.js'
 import { isChangedAnswer } from '../judging/held-answers.js'
-import { findLikelyStall } from '../liveness/progress/index.js'
 import { CALL_WORK, workOfStep } from '../random/first/index.js'
 import { Sampler } from '../random/sample/sampler.js'
 import { FIRST_BACKLOG_RUN, FIRST_LONG_RUN, firstLeapingRunAt } from '../walks/schedulers/index.js'
+import { type ClearedSuspicions, calmPrefixOf, WorldProgress } from './world-progress.js'
 import { leapingClockOf } from './world-time.js'
 
 /** A run is cut short at this much work. With a network that repeats messages, one step may call hundreds of handlers. */
@@ -32,7 +32,7 @@ export interface FailingRun {
   /** The steps up to the violation. Absent after an error or a symptom, which following them would not show. */
   readonly run?: Run
   /**
-   * Set if the run does not violate the property itself. A `stall` is the suspicion of a short probe, which a full one may clear. After a
+   * Set if the run does not violate the property itself. A `stall` is the suspicion of a walk, which a full check may clear. After a
    * `changed answer`, the property is known to be impure, and the judge counts none of its failures.
    */
   readonly symptom?: 'stall' | 'changed answer'
@@ -51,12 +51,16 @@ export interface WorldOptions {
   readonly scales?: readonly number[]
   /** Whether the runs begin with a backlog. Time does not leap in those. */
   readonly hasBacklog?: boolean
+  readonly cleared?: ClearedSuspicions | undefined
 }
 
 export class WorldRuns {
   readonly sampler: Sampler
   /** The random runs so far. */
   readonly made: Run[] = []
+  readonly progress: WorldProgress
+  /** The work that the walks have taken from their reserve. It is no part of `work`, so that it displaces no run and no world. */
+  reserveWork = 0
   readonly #depth: number
   /** The number of the first run at each scale. */
   readonly #firstPaths: readonly number[]
@@ -68,13 +72,15 @@ export class WorldRuns {
   /** The earlier of `properties` are reported first. Throws `ModelError` if the system cannot be built. */
   constructor(
     protocol: AnyProtocol,
-    private readonly properties: readonly AnyProperty[],
+    properties: readonly AnyProperty[],
     config: string | object,
-    { depth, faults, scales = [], hasBacklog }: WorldOptions,
+    { depth, faults, scales = [], hasBacklog, cleared }: WorldOptions,
   ) {
     const time = scales.length > 0 && leapingClockOf(buildCluster(protocol, { config }), scales)
+    const sampled = properties.filter((each) => !isLiveness(each))
     // The check that repeats a failure has the guards, and the named configurations have had them too.
-    this.sampler = new Sampler(protocol, properties, { config, ...(faults && { faults }), ...time, checkPurity: false })
+    this.sampler = new Sampler(protocol, sampled, { config, ...(faults && { faults }), ...time, checkPurity: false })
+    this.progress = new WorldProgress(properties, cleared)
     this.#depth = depth
     this.#firstPaths = time ? scales.map(firstLeapingRunAt) : [hasBacklog ? FIRST_BACKLOG_RUN : FIRST_LONG_RUN]
   }
@@ -83,7 +89,7 @@ export class WorldRuns {
   get work(): number {
     const { handlerCalls, wideWork } = this.sampler.system.reactions
     const slowWork = this.#isTooSlow ? SLOW_WORK : 0
-    return this.#stepWork + CALL_WORK * handlerCalls + stepsOfWideWork(wideWork) + slowWork
+    return this.#stepWork + CALL_WORK * handlerCalls + stepsOfWideWork(wideWork) + slowWork - this.reserveWork
   }
 
   /** Makes runs until one fails, or the total work has reached `work`. A run that has begun is made at every scale. */
@@ -101,17 +107,12 @@ export class WorldRuns {
   runAt(seed: number, path: number): FailingRun | undefined {
     const end = this.work + RUN_WORK_MAX
     // The test is made before every step, and before the first even if there is none, so the work always grows.
-    const isSpent = (state: State): boolean => {
-      this.#stepWork += workOfStep(this.sampler.system, state)
-      return this.work >= end
-    }
+    const isSpent = (state: State): boolean => this.#chargeStep(state) >= end
     let failure: FailingRun | undefined
     const judge = (run: Run): boolean => {
       announceRun(run)
       this.made.push(run)
-      const isProbeSpent = (): boolean => isSpent(run.last)
-      failure = this.#violationOf(run) ?? (this.work < end ? this.#stallAfter(run, isProbeSpent) : undefined)
-      failure ??= this.#changedAnswer()
+      failure = this.#violationOf(run) ?? this.#stallAfter(run, end) ?? this.#changedAnswer()
       return true
     }
     const request = { seed, start: path, count: 1, depth: this.#depth }
@@ -138,7 +139,7 @@ export class WorldRuns {
     for (const labels of schedules.slice(0, ASSIGNMENTS_MAX)) {
       const failure = catchModelError(() => {
         const { run } = followSteps(system, labels, 'closest')
-        const waiting = this.properties.find(isQuiescenceProperty)
+        const waiting = this.sampler.properties.find(isQuiescenceProperty)
         if (waiting !== undefined) settle(run, () => judge.isQuiescent(run.last, waiting))
         this.#stepWork += run.length + 1
         return this.#violationOf(run)
@@ -149,23 +150,41 @@ export class WorldRuns {
   }
 
   #violationOf(run: Run): FailingRun | undefined {
-    for (const property of this.properties) {
+    for (const property of this.sampler.properties) {
       const length = this.sampler.judge.failsAt(run, property)
       if (length !== undefined) return { property, run: run.prefix(length) }
     }
     return undefined
   }
 
-  /** A long run seldom ends quiescent, so its `finally` properties are judged only by a probe that lets it finish. */
-  #stallAfter(run: Run, isSpent: () => boolean): FailingRun | undefined {
-    const { judge } = this.sampler
-    const waiting = this.properties.filter((each) => isQuiescenceProperty(each) && !judge.isQuiescent(run.last, each))
-    const property = findLikelyStall(judge, waiting, run, isSpent)
+  /** Returns the total work, with that of a step from this state. */
+  #chargeStep(state: State): number {
+    this.#stepWork += workOfStep(this.sampler.system, state)
+    return this.work
+  }
+
+  /**
+   * A long run seldom ends quiescent, so walks let it finish. Those for `finally` get the work that the run has left before `end`.
+   * The reserve pays for liveness, and for a second try at whatever is still undecided.
+   */
+  #stallAfter(run: Run, end: number): FailingRun | undefined {
+    const { progress } = this
+    const suspectAfter = (stem: Run, isSelected: (property: AnyProperty) => boolean, limit: number) =>
+      this.work < limit
+        ? progress.suspectAfter(this.sampler.judge, stem, isSelected, () => this.#chargeStep(stem.last) >= limit)
+        : undefined
+    const isUndecided = (each: AnyProperty): boolean => progress.undecided.has(each)
+    const suspect = suspectAfter(run, isQuiescenceProperty, end)
+    const before = this.work
+    const limit = before + progress.reserve - this.reserveWork
+    const property = suspect ?? suspectAfter(calmPrefixOf(run), (each) => isLiveness(each) || isUndecided(each), limit)
+    this.reserveWork += this.work - before
     return property && { property, symptom: 'stall' }
   }
 
   #changedAnswer(): FailingRun | undefined {
-    const property = this.properties.find((each) => isChangedAnswer(this.sampler.judge.undecidedReasonOf(each), each))
+    const { properties, judge } = this.sampler
+    const property = properties.find((each) => isChangedAnswer(judge.undecidedReasonOf(each), each))
     return property && { property, symptom: 'changed answer' }
   }
 }

@@ -1,8 +1,9 @@
 /**
- * Checks one generated world with a few long runs, and shrinks one that fails. Only the safety properties that must hold in
+ * Checks one generated world with a few long runs, and shrinks one that fails. Only the properties that must hold in
  * the world are judged, so no expectation has to be compared with a base.
  */
 import * as fc from 'fast-check'
+import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { drawValues } from '../../kernel/draws/index.js'
 import { type AnyProtocol, catchModelError, ModelError } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
@@ -17,6 +18,7 @@ import { smallerWorlds } from './smaller-worlds.js'
 import type { ScenarioSpace } from './space.js'
 import { stretch } from './stretch.js'
 import { extentOfWorld, NO_WORLDS, type WorldExtent } from './world-extent.js'
+import type { ClearedSuspicions } from './world-progress.js'
 import { type NumberedFailure, type WorldOptions, WorldRuns } from './world-runs.js'
 import { scalesOfRun, scalesOfWorld } from './world-time.js'
 
@@ -30,6 +32,7 @@ export interface WorldRequest {
   readonly depth: number
   /** The work of its runs. Default: enough for a few. */
   readonly work?: number
+  readonly cleared?: ClearedSuspicions
 }
 
 export interface WorldResult {
@@ -94,7 +97,9 @@ export function failsToo(
   property: AnyProperty | undefined,
   { config, faults, seed, path, depth, trace }: SharedFailure,
 ): boolean {
-  const options = { depth, faults, scales: scalesOfRun(path), hasBacklog: isBacklogRun(path) }
+  // No check decides a suspicion of the base, so it gets a longer walk, which one that is only slow finishes.
+  const cleared = property && { [property.name]: 1 }
+  const options = { depth, faults, scales: scalesOfRun(path), hasBacklog: isBacklogRun(path), cleared }
   const runs = catchModelError(() => new WorldRuns(protocol, property ? [property] : [], config, options))
   if (runs instanceof ModelError) return false
   const { system, judge } = runs.sampler
@@ -126,7 +131,8 @@ export class WorldChecker {
     const properties = this.#promisesIn(config).toSorted((a, b) => Number(a.lemma ?? false) - Number(b.lemma ?? false))
     const { constants, space } = this
     const mayLeap = space.protocol.definition.clock !== undefined && !properties.every(isLimitedToHorizon)
-    const options = { depth: request.depth, scales: mayLeap ? scalesOfWorld(request.index, constants.largest) : [] }
+    const { depth, cleared } = request
+    const options = { depth, cleared, scales: mayLeap ? scalesOfWorld(request.index, constants.largest) : [] }
     const runs = typeof config === 'string' ? undefined : this.#runsIn(config, properties, options)
     if (runs === undefined) return { work: WORK.setup, extent: NO_WORLDS }
     const { cluster } = runs.sampler.system
@@ -134,10 +140,10 @@ export class WorldChecker {
     const usual = runs.sample(runSeed(request), request.work ?? WORK.world)
     const backlogs =
       usual === undefined && exceedsLimit
-        ? this.#runsIn(config, properties, { depth: request.depth, hasBacklog: true })
+        ? this.#runsIn(config, properties, { depth, cleared, hasBacklog: true })
         : undefined
     const found = usual ?? (backlogs && failureAfterBacklog(backlogs, runSeed(request)))
-    const extent = extentOfWorld(cluster, runs.made, unreachedConstants(constants.measured, backlogs?.made ?? []))
+    const extent = extentOfWorld(runs, unreachedConstants(constants.measured, backlogs?.made ?? []))
     const result = { work: WORK.setup + runs.work, extent }
     return found === undefined ? result : { ...result, failure: failureIn(config, runSeed(request), found) }
   }
@@ -145,7 +151,7 @@ export class WorldChecker {
   shrink(request: WorldRequest, failure: WorldFailure, shouldStop = (): boolean => false): ShrunkWorld {
     const worlds = new Worlds(this.space, this.constants, request.index)
     const isFailed = ({ name }: AnyProperty): boolean => (failure.property ?? name) === name
-    const options = { depth: request.depth, hasBacklog: isBacklogRun(failure.path) }
+    const options = { depth: request.depth, cleared: request.cleared, hasBacklog: isBacklogRun(failure.path) }
     return shrinkWorld(this.#generate(request), failure, {
       smallerThan: (config) => [...worlds.shrink(config)].map(({ value }) => value),
       abbreviate: (config) => this.space.abbreviate(config),
@@ -160,7 +166,9 @@ export class WorldChecker {
   }
 
   #promisesIn(config: string | object): AnyProperty[] {
-    return typeof this.space.build({ config }) === 'string' ? [] : this.space.promisesIn(config)
+    return typeof this.space.build({ config }) === 'string'
+      ? []
+      : this.space.promisesIn(config, (each) => !isReachability(each))
   }
 
   #runsIn(config: string | object, promises: readonly AnyProperty[], options: WorldOptions): WorldRuns | undefined {

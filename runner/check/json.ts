@@ -180,12 +180,13 @@ function counterexampleJson(
 }
 
 export const worldsJson = (
-  { count, largest, unreached, interrupted, advice }: WorldsOutcome,
+  { count, largest, unreached, undecided, interrupted, advice }: WorldsOutcome,
   context: CheckContext,
 ): WorldsOutput => ({
   count,
   largest,
   ...(unreached.length > 0 && { unreachedConstants: unreached.map(constantText) }),
+  ...(Object.keys(undecided).length > 0 && { undecided }),
   ...(interrupted !== undefined && { interrupted }),
   ...(advice && { advice: targetJson(advice, context) }),
 })
@@ -203,11 +204,12 @@ function failedWorldJson(outcome: TargetOutcome): FailedWorldOutput {
 }
 
 export const raisedBoundsJson = (
-  { runs, bounds, interrupted, advice }: RaisedBoundsOutcome,
+  { runs, bounds, nodes, interrupted, advice }: RaisedBoundsOutcome,
   context: CheckContext,
 ): RaisedBoundsOutput => ({
   runs,
   bounds,
+  ...(nodes !== undefined && { nodes }),
   ...(interrupted !== undefined && { interrupted }),
   ...(advice && { advice: targetJson(advice, context) }),
 })

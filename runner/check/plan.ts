@@ -3,7 +3,6 @@
  * the work of each group. It also rejects mistakes in the arguments, so that they are reported before any search
  * starts.
  */
-import { isLiveness } from '../../properties/index.js'
 import { expectApplicableFaults } from '../loading/fault-budgets.js'
 import { withTimeOfRun } from '../loading/leaping-target.js'
 import { resolveProject } from '../loading/project-groups.js'
@@ -14,6 +13,7 @@ import { type GroupPlans, groupPlans, largestPlan } from './group-plans.js'
 import type { CheckFlags, ShardFindings } from './options.js'
 import { planDigest } from './plan-digest.js'
 import type { SamplingPlan } from './sampling-plan.js'
+import { separateLiveness } from './target-outcome.js'
 import { type WorldsPlan, worldsPlan } from './worlds/plan.js'
 
 /** A group without limits of its own has those of `CheckPlan.sampling`. */
@@ -88,16 +88,4 @@ async function resolveGroups(
   if (words.length === 0) return { resolved: [{ targets: await allTargets(flags), isWholeSuite: true }] }
   if (flags.project === undefined) return { resolved: await resolveTargetGroups(words, flags) }
   return resolveProject(words, flags.project, flags, (word) => resolveTargetGroups([word], flags))
-}
-
-/**
- * Moves the liveness properties to `notSampled`. A finite run cannot violate them, so they have phases of their own.
- */
-function separateLiveness(target: Target): Target {
-  const { properties } = target
-  return {
-    ...target,
-    properties: properties.filter((each) => !isLiveness(each)),
-    notSampled: properties.filter(isLiveness),
-  }
 }

@@ -148,6 +148,8 @@ export interface RaisedBoundsOutput {
   readonly runs: number
   /** The highest value of each bound that was raised. */
   readonly bounds: Readonly<Record<string, number>>
+  /** Present if the runs were repeated with more nodes: the size of that cluster. */
+  readonly nodes?: number
   /** Why the work ended early, if it did. */
   readonly interrupted?: string
   /** A failure that the shipped base has too. It does not affect the verdict. */
@@ -160,6 +162,8 @@ export interface WorldsOutput {
   readonly largest: Readonly<Record<'nodes' | 'operations' | 'faults', number>> & { readonly ticks?: number }
   /** The constants of the design that limit a size, and that none of them reached, such as `BATCH_SIZE = 1000 (outbox.ts:24)`. */
   readonly unreachedConstants?: readonly string[]
+  /** By the name of a `finally` or liveness property, the number of worlds that did not decide it. */
+  readonly undecided?: Readonly<Record<string, number>>
   /** Why they ended early, if they did. */
   readonly interrupted?: string
   /** A world in which the shipped base fails too. It does not affect the verdict. */
@@ -169,8 +173,12 @@ export interface WorldsOutput {
 export interface FailedWorldOutput {
   /** What it has that no named configuration has, such as `4 participants`. Less may fail too. Empty if only its combination is new. */
   readonly needs: readonly string[]
-  /** Present for raised bounds: the configuration that they come from, and their values. */
-  readonly raised?: { readonly config: string | object; readonly bounds: Readonly<Record<string, number>> }
+  /** Present for raised bounds: the configuration that they come from, their values, and the fields that were raised to add nodes. */
+  readonly raised?: {
+    readonly config: string | object
+    readonly bounds: Readonly<Record<string, number>>
+    readonly nodes?: Readonly<Record<string, number>>
+  }
   /** The option of the suite that rules it out, as code. Absent if it needs nothing beyond a named configuration. */
   readonly option?: string
   /** Present if the shipped base fails there too. */

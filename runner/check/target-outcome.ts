@@ -49,8 +49,8 @@ export interface RaisedBoundsOutcome {
   readonly runs: number
   /** The highest value of each bound that was raised. */
   readonly bounds: Readonly<Record<string, number>>
-  /** Whether the configuration has a `finally` property, which the highest bounds leave out. */
-  readonly skipsFinally?: boolean
+  /** Set if the runs were repeated with more nodes: the most that a cluster had. */
+  readonly nodes?: number | undefined
   /** Why it ended early, if it did. */
   readonly interrupted?: string | undefined
   /** The check of a failure that the shipped base has too. It has no bearing on the verdicts. */
@@ -105,6 +105,13 @@ export const uncountedFailuresOf = (searched: {
 }): TargetOutcome[] => [searched.worlds, searched.raisedBounds].flat().flatMap((each) => each?.advice ?? [])
 
 export const allProperties = ({ properties, notSampled = [] }: Target): AnyProperty[] => [...properties, ...notSampled]
+
+/** Moves the liveness properties to `notSampled`. A finite run cannot violate them, so they have phases of their own. */
+export const separateLiveness = (target: Target): Target => ({
+  ...target,
+  properties: target.properties.filter((each) => !isLiveness(each)),
+  notSampled: target.properties.filter(isLiveness),
+})
 
 /** The target with only some of its properties, in both of its lists. */
 export const keepProperties = (target: Target, isKept: (property: AnyProperty) => boolean): Target => ({

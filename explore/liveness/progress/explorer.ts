@@ -11,6 +11,12 @@ import { StateSet } from './state-set.js'
 /** `unreachable` is a proof. `not-found` means that the limits were hit, or that a handler failed. */
 export type GoalReachability = 'reachable' | 'unreachable' | 'not-found'
 
+/**
+ * A walk is `endless` if it has taken all its steps, or the nodes' collections keep growing. One that is `cut short`, by its cost or
+ * by handlers that fail, says nothing about the goal.
+ */
+export type WalkEnd = 'goal' | 'dead end' | 'endless' | 'cut short'
+
 /** While there is other work, a walk lets time pass in one step out of this many. */
 const TIME_STEP_ODDS = 8
 /** After this many ticks without any change, a walk looks for the next deadline, and skips to it. */
@@ -54,13 +60,13 @@ export class ContinuationExplorer {
   }
 
   /** A random walk that prefers pending work to timeouts, as a healthy system does. It finds deep goals. `isSpent` is asked before each step. */
-  walk(start: State, stepsMax: number, isSpent?: () => boolean): boolean {
+  walk(start: State, stepsMax: number, isSpent?: () => boolean): WalkEnd {
     if (this.#reaching.size > REMEMBERED_MAX) this.#reaching = new StateSet(this.system)
-    if (this.#reaching.has(start)) return true
+    if (this.#reaching.has(start)) return 'goal'
     const path = [start]
-    const isReached = this.#extend(path, stepsMax, isSpent)
-    if (isReached) for (const state of path) this.#remember(state)
-    return isReached
+    const end = this.#extend(path, stepsMax, isSpent)
+    if (end === 'goal') for (const state of path) this.#remember(state)
+    return end
   }
 
   /** Finds goals that need a rare order of events, and proofs that there is none. */
@@ -82,30 +88,31 @@ export class ContinuationExplorer {
     return this.#reaching.has(state) || (this.#isMet(state) && (this.#persistence?.isStable(state) ?? true))
   }
 
-  /** Appends the states of the walk to `path`, and returns whether the last one reaches the goal. */
-  #extend(path: State[], stepsMax: number, isSpent?: () => boolean): boolean {
+  /** Appends the states of the walk to `path`. */
+  #extend(path: State[], stepsMax: number, isSpent?: () => boolean): WalkEnd {
     const draws = randomDrawsFor(stepsMax)
     const lengthMax = path[0]!.length + BACKLOG_MAX
     let idleTicks = 0
     for (let step = 0; !this.#isKnownToReach(path.at(-1)!); step++) {
       const state = path.at(-1)!
-      if (step >= stepsMax || state.length >= lengthMax || this.#failures > FAILURES_MAX) return false
-      if (this.#hasOutgrown(path[0]!, state, path.length) || isSpent?.()) return false
+      if (state.length >= lengthMax || this.#failures > FAILURES_MAX) return 'cut short'
+      if (step >= stepsMax || this.#hasOutgrown(path[0]!, state, path.length)) return 'endless'
+      if (isSpent?.()) return 'cut short'
       const at = 3 * (step + 1)
       const events = this.continuation.events(state, draws[at]! % TIME_STEP_ODDS !== 0)
-      if (events.length === 0) return false
+      if (events.length === 0) return 'dead end'
       const event = events[draws[at + 1]! % events.length]!
       const count = this.continuation.alternativeCount(state, event)
       const next =
         count === 0 ? undefined : this.continuation.after(state, { event, alternative: draws[at + 2]! % count })
       if (next === undefined && events.length === 1 && count <= 1 && this.continuation.events(state).length === 1)
-        return false
+        return 'dead end'
       const isTick = kindOf(event) === EVENT.tick
       if (isTick) idleTicks++
       else if (next?.some((word, slot) => word !== state[slot])) idleTicks = 0
       path.push(isTick && idleTicks === IDLE_TICKS ? this.continuation.skipIdleTicks(next!) : (next ?? state))
     }
-    return true
+    return 'goal'
   }
 
   /** `count` is the number of states visited so far. Returns false between growth checks. */

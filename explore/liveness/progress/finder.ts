@@ -1,10 +1,8 @@
 /** Looks for stalls among reachable states. */
 
 import type { Run, State, System } from '../../../kernel/index.js'
-import { catchModelError } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { Judge } from '../../judging/judge.js'
-import { ContinuationExplorer } from './explorer.js'
 import { isWaitingForTime, progressGoal, terminationGoal } from './goal.js'
 import { type ProbeEffort, ProgressProbe } from './probe.js'
 import { continueStall, isProvedStall, listedStall } from './stall.js'
@@ -70,37 +68,8 @@ export function provedStalls(run: Run, properties: readonly AnyProperty[], judge
   return properties.filter(({ name }) => stalls.get(name)?.isProved)
 }
 
-/** The steps of the walk that clears a run of suspicion. */
-const CLEARING_STEPS = 1_024
-
-/**
- * Returns a `finally` property for which the protocol provably cannot finish after the run. In a large system, a whole probe can
- * take minutes, so only a run that neither a walk nor a fair continuation can finish gets one. `isSpent` ends the walk, and with
- * it the look.
- */
-export function findLikelyStall(
-  judge: Judge,
-  properties: readonly AnyProperty[],
-  run: Run,
-  isSpent: () => boolean,
-): AnyProperty | undefined {
-  for (const group of groupByIgnoredTimers(judge, properties)) {
-    const explorer = new ContinuationExplorer(judge.system, progressGoal(group)(judge))
-    const isCleared = catchModelError(() =>
-      explorer.walk(explorer.continuation.enter(run.last), CLEARING_STEPS, isSpent),
-    )
-    if (isSpent()) return undefined
-    const suspect = isCleared === false ? group.find((each) => isProvedStall(continueStall(run, each))) : undefined
-    if (
-      suspect &&
-      findStalls(judge, [suspect], () => [{ state: run.last, run: () => run }]).get(suspect.name)?.isProved
-    )
-      return suspect
-  }
-  return undefined
-}
-
-function groupByIgnoredTimers(judge: Judge, properties: readonly AnyProperty[]): AnyProperty[][] {
+/** The properties of one group can share a goal. */
+export function groupByIgnoredTimers(judge: Judge, properties: readonly AnyProperty[]): AnyProperty[][] {
   const groups = new Map<string, AnyProperty[]>()
   for (const property of properties)
     groups.getOrInsertComputed(judge.ignoredTimersOf(property).join(), () => []).push(property)

@@ -1,10 +1,11 @@
 /** Finds reachable states from which a protocol never finishes, or a liveness goal stays out of reach. */
 export { AnswerProbe, awaitsAnswer } from './answers.js'
 export { type CandidateList, ProgressChecker, type ProgressFinding } from './checker.js'
-export { findLikelyStall, findStalls, provedStalls } from './finder.js'
+export { findStalls, provedStalls } from './finder.js'
 export { quiescenceGoal } from './goal.js'
 export { CycleTables, LassoFinder } from './lasso-finder.js'
 export { isSameState } from './lasso-repair.js'
+export { lookAhead } from './look-ahead.js'
 export { MachineProgress } from './machine-probe.js'
 export { extendedLassoTrace, PendingRun } from './pending-run.js'
 export { ProgressProbe } from './probe.js'

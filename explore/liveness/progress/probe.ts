@@ -64,11 +64,11 @@ export class ProgressProbe {
   #probe(start: State): GoalReachability {
     const explorer = this.#explorer
     for (const effort of this.#efforts) {
-      const result = explorer.walk(start, effort) ? 'reachable' : explorer.search(start, effort)
+      const result = explorer.walk(start, effort) === 'goal' ? 'reachable' : explorer.search(start, effort)
       if (result !== 'not-found') return result
     }
     // After one stall, no further long walk can save the pass.
-    this.#usesLongWalks &&= explorer.walk(start, LONG_WALK_STEPS)
+    this.#usesLongWalks &&= explorer.walk(start, LONG_WALK_STEPS) === 'goal'
     return this.#usesLongWalks ? 'reachable' : 'not-found'
   }
 }

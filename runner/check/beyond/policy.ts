@@ -2,7 +2,7 @@
  * The policy of the searches that go beyond the declared scope. Named configurations are small so that they can be searched, and a
  * design must also hold at other sizes (`worlds`), after more retries (`raisedBounds`), and at later times (`deadlines`).
  */
-import { isLiveness, isReachability, isSafety } from '../../../kernel/base/property-kinds/index.js'
+import { isReachability, isSafety } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, isShipped, modelKind, predicateOf } from '../../../kernel/index.js'
 import { type AnyProperty, propertiesFor, type Suite } from '../../../properties/index.js'
 import { isLimitedToHorizon } from '../../../properties/internal.js'
@@ -116,7 +116,7 @@ function countsUnlessBaseFails({ target, property, isSharedByBase }: Failure): b
   // Shrinking may end in a named configuration, where any model must keep its promises.
   if (isSharedByBase && target.isWorld) return false
   if (property === undefined) return true
-  if (isReachability(property) || isLiveness(property)) return false
+  if (isReachability(property)) return false
   const isPromised = (): boolean =>
     propertiesFor(target.suite, target.config).includes(property) && expected(target, property) === 'holds'
   // A condition of the suite that throws was not written for such a configuration.

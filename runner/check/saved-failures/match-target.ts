@@ -112,6 +112,8 @@ function isSettingOf(target: Target, entry: DatabaseEntry): boolean {
     return false
   const cluster = catchModelError(() => buildCluster(protocol, { config, ...(faults && { faults }) }))
   if (cluster instanceof ModelError) return false
+  if (Object.entries(raised.nodes ?? {}).some(([field, value]) => Reflect.get(cluster.config, field) !== value))
+    return false
   return Object.entries(raised.bounds).every(([name, value]) => cluster.budgets[name as BudgetName] >= value)
 }
 

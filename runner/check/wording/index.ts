@@ -22,6 +22,7 @@ export {
   failedWorldText,
   raisedBoundsText,
   skippedWorlds,
+  undecidedInWorldsTexts,
   unknownWorldTexts,
   worldCommand,
   worldFlags,

@@ -35,14 +35,18 @@ export interface FurtherSearch {
 const hasFailed = ({ properties, error }: TargetOutcome): boolean =>
   error instanceof ModelError || hasUnexpectedViolation(properties)
 
-/** A property that lists configurations by name is `unknown` if it is violated in one that has no name. */
-export const isUnlisted = ({ cause }: TargetOutcome['properties'][number]): boolean => cause === 'unlisted'
+/**
+ * Whether a run shows a failure that leaves the property `unknown`: a stall that is not proved, or a violation in a configuration
+ * without a name, if the property lists configurations by name.
+ */
+export const isUnknownFailure = ({ cause }: TargetOutcome['properties'][number]): boolean =>
+  cause === 'no-progress' || cause === 'unlisted'
 
 /** A property that searches would misjudge is not searched, so its failure is neither confirmed nor refuted. */
 const hasFinding = (outcome: TargetOutcome): boolean =>
   hasFailed(outcome) ||
   outcome.world?.isUnconfirmed === true ||
-  outcome.properties.some((each) => isUnlisted(each) || isMisjudged(outcome.direct, each))
+  outcome.properties.some((each) => isUnknownFailure(each) || isMisjudged(outcome.direct, each))
 
 /** Whether the property has failed in a state in which it once held. It is then `unknown`, and none of its failures counts. */
 export const hasChangedAnswer = ({ properties }: Pick<TargetOutcome, 'properties'>, property: AnyProperty): boolean =>

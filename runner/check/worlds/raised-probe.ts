@@ -14,7 +14,7 @@ import { safetyPhases } from '../phases/index.js'
 import type { SamplingPlan } from '../sampling-plan.js'
 import { TargetCheck } from '../target-check.js'
 import type { TargetOutcome } from '../target-outcome.js'
-import { confirmFailure, hasChangedAnswer, isUnlisted, type WorldContext } from './findings.js'
+import { confirmFailure, hasChangedAnswer, isUnknownFailure, type WorldContext } from './findings.js'
 import type { RaisableBounds } from './raised-target.js'
 
 export interface RaisedEffort {
@@ -54,21 +54,24 @@ export class RaisedProbe {
     return { ...long, runs: usual.runs + long.runs }
   }
 
-  /** Leaves out a bound that the failure does not need, and then bisects the amount by which the others are raised. */
+  /** Leaves out the nodes and a bound that the failure does not need, and then bisects the amount by which the others are raised. */
   async shrink(found: RaisedFailure, effort: RaisedEffort): Promise<RaisedFailure> {
     if (found.isImpure) return found
     const { declared } = this.bounds
     const properties = found.property === undefined ? found.target.properties : [found.property]
     let smallest = found
     const raisedNames = () => Object.keys(smallest.target.raised!.bounds) as BudgetName[]
-    const failsWith = async (names: readonly BudgetName[], more: number): Promise<boolean> => {
-      const target = this.bounds.raise(this.bounds.above(names, more), properties)
+    const failsWith = async (names: readonly BudgetName[], more: number, nodes = smallest.target.raised!.nodes) => {
+      const target = this.bounds.raise(this.bounds.above(names, more), properties, nodes)
       const failure = target && (await this.search(target, effort)).failure
       if (failure === undefined || failure.isImpure || failure.property !== found.property) return false
       smallest = failure
       return true
     }
     let failing = Math.max(...raisedNames().map((name) => found.target.raised!.bounds[name]! - declared[name]!))
+    const added = Object.entries(found.target.raised!.nodes ?? {})
+    for (const [field, value] of added.length > 1 ? added : [])
+      if (await failsWith(raisedNames(), failing, { [field]: value })) break
     for (const name of raisedNames().length > 1 ? raisedNames() : []) if (await failsWith([name], failing)) break
     for (let passing = 0; passing + 1 < failing;) {
       const middle = Math.floor((passing + failing) / 2)
@@ -100,7 +103,7 @@ export class RaisedProbe {
       { pool, target, plan, stop },
       safetyPhases(isShrunk),
     ).run()
-    const violated = properties.filter((each) => hasUnexpectedViolation([each]) || isUnlisted(each))
+    const violated = properties.filter((each) => hasUnexpectedViolation([each]) || isUnknownFailure(each))
     const first = violated.find(({ lemma }) => !lemma) ?? violated[0]
     const property = target.properties.find(({ name }) => name === first?.name)
     if (property !== undefined) return { runs, failure: { target, property, path: first!.run } }

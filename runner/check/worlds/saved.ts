@@ -71,9 +71,9 @@ export function savedRaisedTargetsOf(config: Target): Target[] {
     const needed = Object.entries(origin.raised.bounds).filter(
       ([name, value]) => value > (bounds.declared[name as keyof typeof bounds.declared] ?? Infinity),
     )
-    if (judged.length === 0 || needed.length === 0) return []
+    if (judged.length === 0 || (needed.length === 0 && origin.raised.nodes === undefined)) return []
     const isRuledOut = needed.some(([name, value]) => value > (limits[name] ?? Infinity))
-    const target = isRuledOut ? undefined : bounds.raise(origin.raised.bounds, judged)
+    const target = isRuledOut ? undefined : bounds.raise(origin.raised.bounds, judged, origin.raised.nodes)
     if (target === undefined) retireEntry(entry)
     return target ?? []
   })

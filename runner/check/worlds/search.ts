@@ -5,6 +5,7 @@
  */
 import type { DirectReport } from '../../../explore/direct/index.js'
 import {
+  type ClearedSuspicions,
   joinExtents,
   NO_WORLDS,
   type ShrunkWorld,
@@ -24,7 +25,7 @@ import { answerTo, consumeBatches, SHRINK_GRACE } from '../../workers/deadline.j
 import { BEYOND, type StageTurn } from '../beyond/policy.js'
 import { PHASE_BUDGETS } from '../budgets.js'
 import { runDirectly } from '../direct-runs.js'
-import type { TargetOutcome, WorldsOutcome } from '../target-outcome.js'
+import { allProperties, separateLiveness, type TargetOutcome, type WorldsOutcome } from '../target-outcome.js'
 import { confirmFailure, type FurtherSearch, type WorldContext, WorldFindings } from './findings.js'
 import type { WorldsPlan } from './plan.js'
 import { propertiesShowing, savedWorldsOf } from './saved.js'
@@ -54,6 +55,7 @@ export class WorldSearch implements FurtherSearch {
   #next = 0
   #work = 0
   #extent = NO_WORLDS
+  #cleared: ClearedSuspicions = {}
 
   constructor(
     private readonly configs: readonly Target[],
@@ -62,7 +64,7 @@ export class WorldSearch implements FurtherSearch {
   ) {
     this.lead = configs[0]!
     // A property that no named configuration has was left out by `--property`, or has never been tried.
-    const isChecked = (each: AnyProperty): boolean => configs.some(({ properties }) => properties.includes(each))
+    const isChecked = (each: AnyProperty): boolean => configs.some((config) => allProperties(config).includes(each))
     this.#checked = this.lead.suite.properties.filter((each) => isChecked(each) && !isReachability(each))
     this.findings = new WorldFindings(this.policy, context, this.#checked)
   }
@@ -120,7 +122,7 @@ export class WorldSearch implements FurtherSearch {
     const copy = isEarly(turn) ? 'kept' : undefined
     return {
       target: wireTarget({ ...this.lead, properties: this.findings.open, copy }, undefined),
-      request: { seed, index, depth: reproduction.depth },
+      request: { seed, index, depth: reproduction.depth, cleared: this.#cleared },
       hasDiffered: this.#hasDiffered,
     }
   }
@@ -197,7 +199,9 @@ export class WorldSearch implements FurtherSearch {
     const checked = target && (await confirmFailure(this.context, target, oneRun, { property, path, smallest }))
     const isUnconfirmed = checked?.world?.isUnconfirmed
     if (isUnconfirmed && others.length > 0) return this.#confirm(others)
-    if (checked === undefined || (isUnconfirmed && symptom === 'stall')) return
+    const isCleared = isUnconfirmed && symptom === 'stall'
+    if (isCleared) this.#cleared = { ...this.#cleared, [property!]: (this.#cleared[property!] ?? 0) + 1 }
+    if (checked === undefined || isCleared) return
     this.findings.close(this.#checked.filter(({ name }) => (property ?? name) === name))
     this.findings.add(checked)
   }
@@ -211,6 +215,6 @@ export class WorldSearch implements FurtherSearch {
     const properties = propertiesShowing(violated, suite, this.#checked).filter((property) =>
       this.policy.counts({ target, property }),
     )
-    return properties.length === 0 ? undefined : { ...target, properties }
+    return properties.length === 0 ? undefined : separateLiveness({ ...target, properties })
   }
 }
