@@ -9,7 +9,8 @@ import { isClockHeld, isIgnored } from './enabled.js'
 import { eventOf, operandOf } from './events.js'
 import type { State } from './layout.js'
 import { lookAheadFrom, withCatchUpLimit } from './look-ahead.js'
-import { judgeTimers } from './quiescence.js'
+import { isRotationIdle, judgeTimers } from './quiescence.js'
+import { followRotation, otherPhasesOf } from './rotations.js'
 import type { System } from './system.js'
 import type { TimerChain } from './timer-chains.js'
 
@@ -75,17 +76,30 @@ export function ticksUntilWork(system: System, state: State, ignored: readonly s
   if (timed.length === 0 && keptDeliveries(system, state).length === 0) return undefined
   const ahead = lookAheadFrom(system, state)
   const kept = keptDeliveries(ahead.system, ahead.state).map(operandOf)
+  const rotationIn = (each: State, node: number) =>
+    followRotation(ahead.system, each[node]!, ahead.system.nowAt(each, node), ignored)
+  const rotations = cluster.nodes.map((_, node) => (timed.includes(node) ? rotationIn(ahead.state, node) : undefined))
+  const stillRotates = (later: State, node: number): boolean => {
+    const rotation = rotations[node] && rotationIn(later, node)
+    return rotation !== undefined && isRotationIdle(ahead.system, later, rotation)
+  }
+  // A deadline may find a rotating node in any of its phases.
+  const phases = [ahead.state, ...otherPhasesOf(ahead.state, rotations)]
   // A chain outlasts its tick, because a timer may pass a deadline on in the data of the next one.
-  const chains = timed.map((): TimerChain => new Map())
-  const isIdleIn = (later: State): boolean =>
-    timed.every((node, i) => judgeTimers(ahead.system, later, node, ignored, chains[i]!).isIdle) &&
-    kept.every((envelope) => isIgnored(ahead.system, later, envelope))
+  const chains = phases.map(() => timed.map((): TimerChain => new Map()))
+  const isIdleAt = (time: number): boolean =>
+    phases.every((phase, p) => {
+      const later = ahead.system.withTime(phase, time)
+      const isIdle = (node: number, i: number): boolean =>
+        stillRotates(later, node) || judgeTimers(ahead.system, later, node, ignored, chains[p]![i]!).isIdle
+      return timed.every(isIdle) && kept.every((envelope) => isIgnored(ahead.system, later, envelope))
+    })
   const time = system.timeAt(state)
   const limit = new CatchUpLimit(time + CONSECUTIVE_TICKS, LOOK_AHEAD.slowCallsMs)
   let tried = 0
   const hasWork = (ticks: number): boolean => {
     tried = ticks
-    return catchModelError(() => isIdleIn(ahead.system.withTime(ahead.state, time + ticks))) !== true
+    return catchModelError(() => isIdleAt(time + ticks)) !== true
   }
   try {
     return withCatchUpLimit(ahead.system, limit, () => findLaterTick(hasWork, LOOK_AHEAD.ticks))

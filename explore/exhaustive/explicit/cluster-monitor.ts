@@ -18,7 +18,7 @@ import { judgesExits, violatingExit } from '../../judging/constraint-exits.js'
 import { VacuityDetector } from '../../judging/coverage/vacuity.js'
 import type { Judge } from '../../judging/judge.js'
 import { GeneralStepJudge, NodeStepJudge, type StepJudge } from '../../judging/steps/index.js'
-import { awaitsAnswer } from '../../liveness/progress/index.js'
+import { awaitsAnswer, isUndoneByRotation } from '../../liveness/progress/index.js'
 import {
   matchCode,
   NO_MATCH,
@@ -188,6 +188,7 @@ export class ClusterMonitor extends PropertyMonitor<AnyProperty> {
         tally.quiescentStates++
         if (judge.answer(tally.property, state) !== true) this.decide(tally, index)
         else tally.undecided ??= judge.undecidedReasonOf(tally.property)
+        needsProbe ||= isUndoneByRotation(judge, state, tally.property)
       }
       if (needsProbe) this.resting.push(index)
       return this.canStop

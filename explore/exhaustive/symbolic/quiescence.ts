@@ -3,7 +3,16 @@ import { canStopNodes } from '../../../kernel/base/events/index.js'
 import { PairTable } from '../../../kernel/base/integers/index.js'
 import { catchModelError, isQuiescent, type State, type System } from '../../../kernel/index.js'
 import { followTimers } from '../../../kernel/internal.js'
-import { clientWord, type Reaction, STIMULUS, sendsNewMessage, stimulusOf } from '../../../kernel/system/index.js'
+import {
+  clientWord,
+  otherPhasesOf,
+  type Reaction,
+  type Rotation,
+  rotationOf,
+  STIMULUS,
+  sendsNewMessage,
+  stimulusOf,
+} from '../../../kernel/system/index.js'
 import { LETTER } from './alphabet.js'
 import type { StateContext } from './contexts.js'
 import { ACCEPT_WORDS, NO_WORDS, REJECT_WORDS, type WordFilter, type WordSet } from './diagram/index.js'
@@ -94,7 +103,14 @@ export class QuiescenceFilter {
       return (longer << FLAG_BITS) | flags
     }
     if (alphabet.kinds[letter] === LETTER.message) {
-      const next = flags | this.#classify(context, locals[alphabet.nodes[letter]!]!, value)
+      const receiver = locals[alphabet.nodes[letter]!]!
+      const phases = this.#rotationOf(context, receiver)?.phases.slice(1) ?? []
+      // The search may not reach a phase, so a handler that fails there only prevents quiescence.
+      const inPhase = (phase: number): number => {
+        const found = catchModelError(() => this.#classify(context, phase, value))
+        return typeof found === 'number' ? found : HAS_LIVE | HAS_EFFECTIVE
+      }
+      const next = phases.reduce((all, phase) => all | inPhase(phase), flags | this.#classify(context, receiver, value))
       return next === (HAS_LIVE | HAS_EFFECTIVE) ? REJECT_WORDS : (prefix << FLAG_BITS) | next
     }
     if (!alphabet.isLastSeparator(letter)) return state
@@ -108,7 +124,12 @@ export class QuiescenceFilter {
     const { locals, cluster } = this.#system
     if (!locals.isUp(local)) return cluster.budgets.restart === 0
     const keepsState = () => this.#timeouts(context, local).every(({ after }) => locals.sameState(local, after))
-    return catchModelError(keepsState) !== false
+    return catchModelError(keepsState) !== false || this.#rotationOf(context, local) !== undefined
+  }
+
+  #rotationOf(context: State, local: number): Rotation | undefined {
+    const system = this.#system
+    return rotationOf(system, local, system.nowAt(context, system.locals.nodeOf(local)), this.ignored)
   }
 
   #classify(context: State, local: number, envelope: number): number {
@@ -123,18 +144,33 @@ export class QuiescenceFilter {
     return (isDead ? 0 : HAS_LIVE) | (isIgnored ? 0 : HAS_EFFECTIVE)
   }
 
-  /** The quiescent candidates with these local states: all that a timer or a delivery would send is in flight or dead. */
+  /** The quiescent candidates with these local states. */
   #withIdleSends(context: StateContext, candidates: WordSet, localLetters: readonly number[]): WordSet {
+    const { sets, editor, alphabet } = this.space
+    const state = this.space.stateOf(context, localLetters)
+    const rotations = localLetters.map((letter) => this.#rotationOf(state, alphabet.values[letter]!))
+    const words = [state, ...otherPhasesOf(state, rotations)].reduce(
+      (remaining, phase) => this.#withSendsInFlight(phase, remaining),
+      editor.containing(candidates, localLetters),
+    )
+    if (words === NO_WORDS) return NO_WORDS
+    // The remaining conditions are the same for all of these words.
+    return isQuiescent(this.#system, this.space.stateOf(context, sets.firstWord(words)), this.ignored)
+      ? words
+      : NO_WORDS
+  }
+
+  /** The candidates in which all that a timer or a delivery would send from the nodes of `state` is in flight or dead. */
+  #withSendsInFlight(state: State, candidates: WordSet): WordSet {
     const { sets, editor, alphabet, inboxes } = this.space
     const system = this.#system
-    const state = this.space.stateOf(context, localLetters)
     const neededBy = (reactions: readonly Reaction[]): number[] => {
       const isLive = (envelope: number) => sendsNewMessage(system, state, { ...reactions[0]!, sends: [envelope] })
       return [...new Set(reactions.flatMap(({ sends }) => sends))].filter(isLive).map((sent) => alphabet.message(sent))
     }
-    const locals = localLetters.map((letter) => alphabet.values[letter]!)
+    const locals = state.slice(0, system.cluster.nodes.length)
     const timeouts = locals.flatMap((local) => this.#timeoutClosure(state, local))
-    let words = editor.containing(candidates, [...localLetters, ...neededBy(timeouts)])
+    let words = editor.containing(candidates, neededBy(timeouts))
     for (const [node, local] of locals.entries())
       for (const letter of sets.firstLetters(inboxes.all(words, node))) {
         const envelope = alphabet.values[letter]!
@@ -144,18 +180,16 @@ export class QuiescenceFilter {
         const holding = editor.containing(words, [letter])
         words = sets.minus(words, sets.minus(holding, editor.containing(holding, needed)))
       }
-    // The remaining conditions are the same for all of these words.
-    return words !== NO_WORDS && isQuiescent(system, this.space.stateOf(context, sets.firstWord(words)), this.ignored)
-      ? words
-      : NO_WORDS
+    return words
   }
 
-  /** The reactions to a node's timers, and to the timers that these set without changing its state. */
-  #timeoutClosure(context: State, start: number): Reaction[] {
+  /** The reactions to a node's timers, and to the timers that these set without changing its state or in a rotation. */
+  #timeoutClosure(context: State, start: number): readonly Reaction[] {
     const system = this.#system
     const node = system.locals.nodeOf(start)
     if (system.cluster.nodes[node]!.definition.runtime !== undefined) return []
-    return [...followTimers(system, start, system.nowAt(context, node), this.ignored)]
+    const now = system.nowAt(context, node)
+    return this.#rotationOf(context, start)?.reactions ?? [...followTimers(system, start, now, this.ignored)]
   }
 
   #timeouts(context: State, local: number): Reaction[] {

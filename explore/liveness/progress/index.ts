@@ -2,7 +2,7 @@
 export { AnswerProbe, awaitsAnswer } from './answers.js'
 export { type CandidateList, ProgressChecker, type ProgressFinding } from './checker.js'
 export { findStalls, provedStalls } from './finder.js'
-export { quiescenceGoal } from './goal.js'
+export { isUndoneByRotation, quiescenceGoal } from './goal.js'
 export { CycleTables, LassoFinder } from './lasso-finder.js'
 export { isSameState } from './lasso-repair.js'
 export { lookAhead } from './look-ahead.js'
