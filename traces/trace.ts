@@ -112,6 +112,8 @@ export interface TraceOrigin {
   readonly by?: 'hand'
   /** Present in a saved failure whose configuration was generated. */
   readonly world?: true
+  /** Present if the clients' operations were generated, and are not those of a named configuration. */
+  readonly generatedWorkload?: true
   /** Present in a saved failure that was found with raised bounds. */
   readonly raised?: RaisedBounds
   /** Present for the run of a script. Unless it was `followed`, the run ends before the first line that failed. */

@@ -7,7 +7,8 @@
  * - `interrupted`: a time or memory limit, a signal or an error stopped the check.
  * - `bail`: the check stopped at the violation of another property, as requested.
  * - `skipped`: another configuration violates the contract, which ended the check of the suite.
- * - `unlisted`: the property is violated in a configuration without a name, and its options list only names.
+ * - `unlisted`: the property is violated in a configuration without a name, and its options list only names. Or it fails
+ *   with a generated workload that may break the rules of the clients' lists.
  * - `unproved`: the suite requires a proof of this configuration, and the property has only passed.
  * - `undecided`: a checker or search gave up, or was not run.
  */

@@ -10,6 +10,7 @@ import { listRemedies } from './config-patches.js'
 import { type CustomPart, validateCustomValue } from './custom-values.js'
 import { fieldArbitrary, smallerIntegers, smallerValues } from './fields.js'
 import type { GeneratedScenario, ScenarioSpace, VariedField } from './space.js'
+import { smallerWholeWorkloads, WorkloadRules } from './workload-rules.js'
 import { type ClientLists, partialWorkloads, recombinedWorkloads, smallerWorkloads } from './workloads.js'
 
 export interface DrawnScenario {
@@ -34,6 +35,8 @@ const CHANGES_MAX = 4
 const REMEDY_ODDS = 3
 /** Stands in for an unlimited budget when a lower one is drawn. */
 const BUDGET_MAX = 3
+/** The most copies of a sample in a workload of whole lists. */
+const COPIES_MAX = 3
 
 export class Scenarios extends fc.Arbitrary<DrawnScenario> {
   constructor(private readonly space: ScenarioSpace) {
@@ -76,13 +79,22 @@ export class Scenarios extends fc.Arbitrary<DrawnScenario> {
       if (arbitrary !== undefined) draft = withField(draft, name, draw(arbitrary, random))
     }
     // Workloads come last, because the other fields decide which operations and nodes exist.
-    for (const { name, samples } of fields.filter(({ isWorkload }) => isWorkload)) {
+    for (const varied of fields.filter(({ isWorkload }) => isWorkload)) {
+      const { name, samples } = varied
       if (toss(random) && this.#isAccepted(draft)) continue
       const fitting = samples.filter((sample) => this.#isAccepted(withField(draft, name, sample)))
       if (fitting.length > 0)
-        draft = withField(draft, name, draw(recombinedWorkloads(fitting as ClientLists[]), random))
+        draft = withField(draft, name, this.#drawWorkload(varied, fitting as ClientLists[], random))
     }
     return draft
+  }
+
+  #drawWorkload(varied: VariedField, samples: readonly ClientLists[], random: fc.Random): ClientLists {
+    const rules = new WorkloadRules(this.space, varied)
+    if (rules.mixes !== 'never') return draw(recombinedWorkloads(samples), random)
+    const copies = random.nextInt(1, COPIES_MAX)
+    const repetition = { copies, teams: random.nextInt(1, copies), sharesIds: toss(random) }
+    return rules.wholeLists.repeat(draw(fc.constantFrom(...samples), random), repetition)
   }
 
   /** Random mutations rarely hit the combination of settings that a remedy recommends, so it is applied on purpose. */
@@ -124,8 +136,12 @@ export class Scenarios extends fc.Arbitrary<DrawnScenario> {
     }
     if (workload !== undefined) for (const smaller of smallerWorkloads(workload)) yield { ...draft, workload: smaller }
     const workloadsFirst = fields.toSorted((a, b) => Number(b.isWorkload) - Number(a.isWorkload))
-    for (const { name, field } of workloadsFirst)
-      for (const smaller of smallerValues(field, config[name], first[name])) yield withField(draft, name, smaller)
+    for (const varied of workloadsFirst) {
+      const { name, field } = varied
+      const values =
+        smallerWholeWorkloads(this.space, varied, config[name]) ?? smallerValues(field, config[name], first[name])
+      for (const smaller of values) yield withField(draft, name, smaller)
+    }
     if (fields.length === 0) {
       const position = bases.findIndex((base) => this.space.abbreviate(base) === this.space.abbreviate(config))
       for (const base of bases.slice(0, Math.max(0, position))) yield { ...draft, config: { ...base } }

@@ -13,6 +13,7 @@ export { constantsBeyondRuns, designConstantsOf, type MeasuredRuns } from './des
 export type { ShrunkWorld, WorldFailure } from './shrink-world.js'
 export { type ScenarioPins, ScenarioSpace } from './space.js'
 export { type ScenarioSummary, summariseScenarios, type VariedProperty } from './tally.js'
+export { type GeneratedWorkload, generatedWorkloadsIn, judgeWorkload } from './workload-rules.js'
 export { joinExtents, NO_WORLDS, type WorldExtent } from './world-extent.js'
 export type { ClearedSuspicions } from './world-progress.js'
 export {

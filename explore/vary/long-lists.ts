@@ -17,7 +17,7 @@ function nextName(name: string): string {
 }
 
 /** Returns the first name of the series after `name` that is not in `used`, and adds it. */
-function freshName(name: string, used: Set<unknown>): string {
+export function freshName(name: string, used: Set<unknown>): string {
   let fresh = name
   while (used.has(fresh)) fresh = nextName(fresh)
   used.add(fresh)

@@ -10,6 +10,7 @@ import { smallerIntegers, smallerValues } from './fields.js'
 import { isSeries } from './long-lists.js'
 import { existingNode, nodesNamedIn, renameNodes, withExistingNodes } from './node-names.js'
 import type { ScenarioSpace, VariedField } from './space.js'
+import { smallerWholeWorkloads } from './workload-rules.js'
 import { type ClientLists, isOperation } from './workloads.js'
 
 type Config = Readonly<Record<string, unknown>>
@@ -20,12 +21,18 @@ export function* smallerWorlds(space: ScenarioSpace, config: Config): Generator<
   if (typeof cluster === 'string') return
   yield* boldWorlds(space, config, cluster)
   const rank = ({ field, isWorkload }: VariedField): number => ('least' in field ? 0 : isWorkload ? 1 : 2)
-  for (const { name, field, isWorkload } of space.fields.toSorted((a, b) => rank(a) - rank(b))) {
+  for (const varied of space.fields.toSorted((a, b) => rank(a) - rank(b))) {
+    const { name, field, isWorkload } = varied
     const value = config[name]
     if ('least' in field) {
       const least = Math.min(...(samplesOf(space.protocol.definition.configs, name) as number[]))
       const lower = typeof value === 'number' ? smallerIntegers(value, least) : []
       for (const each of lower) yield withFittingNodes(space, { ...config, [name]: each }, cluster)
+      continue
+    }
+    const fewerCopies = smallerWholeWorkloads(space, varied, value)
+    if (fewerCopies !== undefined) {
+      for (const each of fewerCopies) yield { ...config, [name]: each }
       continue
     }
     const halves = isWorkload ? halvedWorkloads(value as ClientLists) : []
@@ -57,10 +64,12 @@ function* boldWorlds(space: ScenarioSpace, config: Config, cluster: Cluster): Ge
   const usual = numbers.filter((name) => (first[name] as number) < (config[name] as number))
   const lowered = Object.fromEntries(usual.map((name) => [name, first[name]]))
   if (usual.length > 1) yield withFittingNodes(space, { ...config, ...lowered }, cluster)
-  for (const { name, field, isWorkload } of fields) {
+  for (const varied of fields) {
+    const { name, field, isWorkload } = varied
     const value = config[name]
     if ('budgets' in field && Object.keys(value ?? {}).length > 1) yield { ...config, [name]: {} }
-    if (isWorkload) for (const lists of boldWorkloads(value as ClientLists)) yield { ...config, [name]: lists }
+    if (!isWorkload || smallerWholeWorkloads(space, varied, value) !== undefined) continue
+    for (const lists of boldWorkloads(value as ClientLists)) yield { ...config, [name]: lists }
   }
 }
 

@@ -26,6 +26,8 @@ export interface ScenarioPins {
   readonly base?: string | undefined
   readonly fields?: object | undefined
   readonly faults?: Readonly<Record<string, number>> | undefined
+  /** Set once a failure has been doubtful, so that the search goes on for one that counts (see `workload-rules.ts`). */
+  readonly keepsListsWhole?: boolean | undefined
 }
 
 export interface VariedField {

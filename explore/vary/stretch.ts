@@ -17,6 +17,7 @@ import type { DesignConstants } from './design-constants.js'
 import { drawWorkload, isSeries, longerSeries, type WorkloadShape } from './long-lists.js'
 import { nodesNamedIn, peersOf, renameNodes } from './node-names.js'
 import type { ScenarioSpace, VariedField } from './space.js'
+import { WorkloadRules } from './workload-rules.js'
 import type { ClientLists } from './workloads.js'
 
 type Config = Readonly<Record<string, unknown>>
@@ -59,6 +60,10 @@ const RARE_TURNS = { from: 24, odds: 3 }
 const CONSTANT_TURNS = { of: 5, are: [1, 3] }
 /** The most operations that a client can have. */
 const SIZE_MAX = 250
+/** A failure with whole lists counts at once, so this many worlds have them before any is mixed. Half of the later ones have them too. */
+const WHOLE_TURNS = 6
+/** Whole lists are given to further clients until there are this many. */
+const CLIENTS_ENOUGH = 6
 
 /** Every size that the constant may limit is above it. */
 function sizesAbove({ value, limits }: SizeConstant): Sizes {
@@ -212,11 +217,16 @@ class WorldDraft {
     return stops > 0 && used.has('restart') ? { ...budgets, restart: Math.min(mostOf('restart'), stops) } : budgets
   }
 
-  #redrawWorkload({ name, samples }: VariedField, dimensions: ReadonlySet<Dimension>): void {
+  #redrawWorkload(varied: VariedField, dimensions: ReadonlySet<Dimension>): void {
+    const { name, samples } = varied
     const own = (this.config[name] ?? []) as ClientLists
     // The usual operations are spread over a larger cluster in half of its worlds.
     if (!dimensions.has('work') && !(dimensions.has('nodes') && this.#oneIn(2))) return
     const length = dimensions.has('work') ? this.#workFor(name) : Math.max(1, own.flat().length)
+    const rules = new WorkloadRules(this.space, varied)
+    const isWhole =
+      rules.mixes === 'never' || (rules.mixes === 'doubtfully' && (this.turn < WHOLE_TURNS || this.#oneIn(2)))
+    if (isWhole && (this.#repeatLists(name, rules, dimensions, length) || rules.mixes === 'never')) return
     const other = this.#pick(samples) as ClientLists
     const draw = (second: ClientLists, keys: WorkloadShape['keys']): boolean =>
       this.#change({ [name]: drawWorkload(own, second, this.#cluster!, { length, keys }, this.random) })
@@ -225,6 +235,34 @@ class WorldDraft {
     const more = hasMoreKeys && length > this.leastLimit && this.#oneIn(2) ? 'distinct' : 'more'
     // The model may reject further keys, or the operations of another configuration.
     if (!draw(other, hasMoreKeys ? more : 'same')) draw(own, 'same')
+  }
+
+  /** Returns whether the model has accepted the longer workload. */
+  #repeatLists(
+    name: string,
+    { wholeLists }: WorkloadRules,
+    dimensions: ReadonlySet<Dimension>,
+    length: number,
+  ): boolean {
+    const own = (this.config[name] ?? []) as ClientLists
+    const size = own.flat().length
+    if (size === 0) return false
+    const limit = this.space.limits[name]
+    const most = Math.floor(Math.min(SIZE_MAX, typeof limit === 'number' ? limit : Infinity) / size)
+    // Only one operation of each copy may count towards the constant.
+    const wanted = this.constant && this.#oneIn(2) ? length : Math.max(2, Math.ceil(length / size))
+    const copies = dimensions.has('work') ? Math.max(1, Math.min(most, wanted)) : 1
+    const teams = this.random.nextInt(1, Math.min(copies, Math.ceil(CLIENTS_ENOUGH / own.length)))
+    const shifts = Array.from({ length: teams }, () => this.random.nextInt(0, RARE.nodes.max))
+    // All operations of a team move alike, so those at one node stay together.
+    const retarget = (at: unknown, team: number): unknown => {
+      const peers = peersOf(at, this.#cluster!)
+      return peers.includes(at as string) ? peers[(peers.indexOf(at as string) + shifts[team]!) % peers.length] : at
+    }
+    const repeat = (sharesIds: boolean, moves: boolean): boolean =>
+      this.#change({ [name]: wholeLists.repeat(own, { copies, teams, sharesIds, ...(moves && { retarget }) }) })
+    // The model may reject further keys, or other nodes.
+    return repeat(this.#oneIn(2), dimensions.has('nodes')) || repeat(true, false)
   }
 
   #workFor(name: string): number {

@@ -20,6 +20,7 @@ import { assertionExpectation } from '../counterexamples/assertions.js'
 import { settleExpectation } from '../counterexamples/inherited.js'
 import { expected, expectedViolationReason, type Target } from '../loading/targets.js'
 import { areAsExpected } from '../summary/index.js'
+import { withDoubtsOfWorkload, withWorkloadOrigin } from './mixed-workload.js'
 import type { CheckedProperty, SavedFailure } from './result.js'
 import { noEvidence, type RunTotals, type TargetEvidence } from './target-evidence.js'
 import { NO_NOTES, type TargetNotes } from './target-notes.js'
@@ -146,9 +147,9 @@ export function concludeTarget<Work extends Pick<TargetAssessment, 'target' | 'c
         ...declared.filter(({ name }) => name !== ASSERTIONS_HOLD),
       ]
     : declared
-  const counterexamples = new Map(verdicts.flatMap((each) => entryOf(each.name, shownTrace(ledger, each))))
-  const properties = verdicts.map((each) => settleExpectation(target, each, ledger.about(each.name).comparison))
-  const error = ledger.error?.error
+  const counterexamples = new Map(verdicts.flatMap((each) => entryOf(target, each.name, shownTrace(ledger, each))))
+  const settled = verdicts.map((each) => settleExpectation(target, each, ledger.about(each.name).comparison))
+  const { properties, error } = withDoubtsOfWorkload(target, settled, ledger.error?.error)
   // A missing tool ends the phases like any error, but the result reports it as an interruption.
   const missingTool = missingToolOf(error)
   const ending = missingTool === undefined ? error && { error } : { interrupted: missingTool, lacksTool: true }
@@ -173,7 +174,8 @@ function withUnreachability(target: Target, found: LedgerVerdict, ledger: Ledger
 const shownTrace = (ledger: Ledger, found: LedgerVerdict): Trace | undefined =>
   found.failedLine === undefined ? ledger.finding(found)?.trace : ledger.about(found.name).script?.trace
 
-const entryOf = (name: string, trace: Trace | undefined): [string, Trace][] => (trace ? [[name, trace]] : [])
+const entryOf = (target: Target, name: string, trace: Trace | undefined): [string, Trace][] =>
+  trace ? [[name, withWorkloadOrigin(target, trace)]] : []
 
 /** Returns the outcome with its verdicts derived again, as if the ledger also had these facts. */
 export const withFacts = (outcome: TargetOutcome, ...facts: readonly LedgerFact[]): TargetOutcome =>

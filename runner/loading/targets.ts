@@ -25,7 +25,6 @@ import {
   scriptsFor,
   suiteWarnings,
 } from '../../properties/internal.js'
-import type { TraceOrigin } from '../../traces/index.js'
 import { propertyTitle } from '../../traces/index.js'
 import type { TargetFlags } from '../options/across-commands.js'
 import { currentEnvironment } from '../platform/environment.js'
@@ -34,6 +33,7 @@ import { configName } from './config-name.js'
 import { registerCopies } from './copies.js'
 import { applicableFaults, type FaultBudgets } from './fault-budgets.js'
 import { findByName, listCommand, type ProtocolReference, protocolIn } from './find-protocol.js'
+import type { GeneratedScope } from './generated-scope.js'
 import { inheritedScopesOf } from './inherited-scopes.js'
 import { loadSuites } from './load-model.js'
 import { parseModelSpecifier } from './model-specifier.js'
@@ -44,7 +44,7 @@ import { withCatalogueName } from './usual-names.js'
 export { configName }
 
 /** One protocol in one configuration. */
-export interface Target {
+export interface Target extends GeneratedScope {
   readonly reference: ProtocolReference
   /** The display name, such as `two-phase-commit/impatient-participant`. */
   readonly name: string
@@ -69,10 +69,6 @@ export interface Target {
   readonly workload?: WorkloadJson
   /** Raises the clock's horizon to this tick, for a run in which time leaps. */
   readonly lastTick?: number
-  /** Set if the check has made up the configuration or its bounds, and neither the suite nor the user named them. */
-  readonly isWorld?: true
-  /** Present if its bounds are raised: the configuration that it comes from, and the new values. */
-  readonly raised?: NonNullable<TraceOrigin['raised']>
 }
 
 export const exhaustiveScopesOf = ({ suite, inheritedScopes }: Target): readonly Exhaustive[] =>

@@ -97,6 +97,7 @@ function titlePhrases(frame: CounterexampleFrame): Phrase[] {
       verdict === 'holds' && !isUnfollowed(origin) ? 'good' : 'bad',
     ),
     phrase(`(${property.kind}) · ${titleName(target)}`, 'dim'),
+    ...(origin?.generatedWorkload ? [phrase('· generated workload', 'dim')] : []),
   ]
 }
 

@@ -52,7 +52,11 @@ export function runVary(
       const effects = new EffectWatch(pool, [target])
       const varied = await varyScenarios(pool, target, plan, stop, progress.addBatch, effects)
       const getsWorlds = target.caughtBy === null && varied.failure === undefined && varied.interrupted === undefined
-      const outcome = { ...varied, ...(getsWorlds && (await searchWorlds(pool, target.suite, plan, stop))) }
+      const searched = getsWorlds ? await searchWorlds(pool, target.suite, plan, stop) : {}
+      // A doubtful scenario is smaller than a doubtful world, and gives way only to a failure that counts.
+      const failedWorld =
+        searched.failedWorld?.asExpected === false ? searched.failedWorld : (varied.failedWorld ?? searched.failedWorld)
+      const outcome = { ...varied, ...searched, ...(failedWorld && { failedWorld }) }
       for (const checked of [outcome.failure?.outcome, outcome.failedWorld, ...uncountedFailuresOf(outcome)])
         if (checked !== undefined) files.set(checked, save(checked))
       outcomes.push(outcome)

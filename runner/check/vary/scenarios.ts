@@ -12,6 +12,7 @@ import {
   type ShrunkScenario,
   summariseScenarios,
 } from '../../../explore/vary/index.js'
+import { isSafety } from '../../../kernel/base/property-kinds/index.js'
 import { baseOfProperty, isInheritedByChangedCode } from '../../../properties/kinds/origin/index.js'
 import type { EffectWatch } from '../../change/index.js'
 import type { ChangeEffect } from '../../change/result.js'
@@ -21,10 +22,12 @@ import { answerTo, consumeBatches, SHRINK_GRACE } from '../../workers/deadline.j
 import type { WorkerPool } from '../../workers/pool.js'
 import type { Stop } from '../../workers/stop.js'
 import { worldContextOf } from '../check-targets.js'
+import { hasMixedWorkload } from '../mixed-workload.js'
 import type { SamplingPlan } from '../sampling-plan.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import type { SearchedWorlds } from '../worlds/alone.js'
-import type { WorldContext } from '../worlds/findings.js'
+import { confirmFailure, type WorldContext } from '../worlds/findings.js'
+import { withJudgedWorkload } from '../worlds/workload.js'
 import type { VaryPlan, VaryTarget } from './plan.js'
 
 export interface ScenarioFailure extends ShrunkScenario {
@@ -86,8 +89,41 @@ export async function varyScenarios(
   const property = failed.verdicts.find(isUnexpected)?.name
   const answer = await answerTo({ pool, stop }, { type: 'shrinkScenario', ...jobAt(index), property }, SHRINK_GRACE)
   const shrunk = answer ?? { result: failed, shrinks: 0 }
-  const outcome = await reproduce(worldContextOf({ pool, stop }), target, plan.reproduction.sampling, shrunk.result)
+  const context = worldContextOf({ pool, stop })
+  const { config, workload } = shrunk.result.scenario
+  const inScenario = { ...target, config, ...(workload && { workload }) }
+  const judged = await withJudgedWorkload(context, inScenario, property, target.pins)
+  if (hasMixedWorkload(judged) && !target.pins.keepsListsWhole) {
+    const wholeOnly = { ...target, pins: { ...target.pins, keepsListsWhole: true } }
+    const again = { ...(await varyScenarios(pool, wholeOnly, plan, stop, () => {})), target }
+    if (again.failure !== undefined) return again
+    const failedWorld = await confirmDoubtful(context, judged, plan.reproduction.sampling, shrunk.result)
+    return { ...again, failedWorld }
+  }
+  // If lists are kept whole, any other workload comes from the suite's own arbitraries, and its failure counts.
+  const { generatedWorkload: generated } = judged
+  const counted = {
+    ...inScenario,
+    ...(generated && { generatedWorkload: { ...generated, standing: 'legal' as const } }),
+  }
+  const outcome = await reproduce(context, counted, plan.reproduction.sampling, shrunk.result)
   return { target, summary, failure: { ...shrunk, index, outcome } }
+}
+
+/** Checks a failure with a mixed workload like that of a world, which leaves it `unknown`. */
+function confirmDoubtful(
+  context: WorldContext,
+  varied: VaryTarget,
+  oneRun: SamplingPlan,
+  { scenario: { config, faults }, seed, runs, verdicts }: ScenarioResult,
+): Promise<TargetOutcome | undefined> {
+  const { name: property, run: path } = verdicts.find(isUnexpected) ?? {}
+  const properties = varied.properties.filter((each) => isSafety(each) && (property ?? each.name) === each.name)
+  const target = { ...varied, properties, isWorld: true as const, ...(faults && { replacedBudgets: faults }) }
+  // The run in which the model threw is not known, so all are repeated.
+  const repeated = path === undefined ? { start: 0, runs } : { start: path }
+  const plan = { ...oneRun, ...repeated, seed, faults, goal: { ...oneRun.goal, isSurvey: false } }
+  return confirmFailure(context, target, plan, { property, path, smallest: config as Record<string, unknown> })
 }
 
 /** Checks the violating run as the printed command does, which shrinks its schedule and rechecks the remedies. */
@@ -95,12 +131,12 @@ async function reproduce(
   { checkWorld, stop }: WorldContext,
   varied: VaryTarget,
   oneRun: SamplingPlan,
-  { scenario: { config, faults, workload }, seed, verdicts }: ScenarioResult,
+  { scenario: { faults }, seed, verdicts }: ScenarioResult,
 ): Promise<TargetOutcome | undefined> {
   const violated = verdicts.find(isUnexpected)
   if (violated === undefined || stop.reason() !== undefined) return undefined
   const properties = varied.properties.filter(({ name }) => name === violated.name)
-  const target = { ...varied, config, properties, ...(workload && { workload }) }
+  const target = { ...varied, properties }
   const plan = { ...oneRun, seed, start: violated.run!, faults, goal: { ...oneRun.goal, isSurvey: false } }
   const outcome = await checkWorld(target, plan, false)
   return outcome.counterexamples.size > 0 ? outcome : undefined

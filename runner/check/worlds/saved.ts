@@ -18,6 +18,8 @@ export interface SavedWorld {
   /** The fields of the counterexample, which shrinking may have made smaller. */
   readonly smallest: Readonly<Record<string, Json>>
   readonly property: string
+  /** Sets the entry aside. */
+  retire(): void
 }
 
 const entriesOf = ({ reference, protocol }: Target): DatabaseEntry[] =>
@@ -53,7 +55,7 @@ export function savedWorldsOf(lead: Target): SavedWorld[] {
     const cluster = catchModelError(() => buildCluster(protocol, { config }))
     const exceedsBounds = !(cluster instanceof ModelError) && !isWithinBounds(suite, cluster.budgets)
     if (isWithinLimits(whole, suite.worlds || {}) && !exceedsBounds)
-      return { config, smallest, property: trace.property.name }
+      return { config, smallest, property: trace.property.name, retire: () => retireEntry(entry) }
     retireEntry(entry)
     return []
   })

@@ -25,11 +25,13 @@ import { answerTo, consumeBatches, SHRINK_GRACE } from '../../workers/deadline.j
 import { BEYOND, type StageTurn } from '../beyond/policy.js'
 import { PHASE_BUDGETS } from '../budgets.js'
 import { runDirectly } from '../direct-runs.js'
+import { hasMixedWorkload } from '../mixed-workload.js'
 import { allProperties, separateLiveness, type TargetOutcome, type WorldsOutcome } from '../target-outcome.js'
 import { confirmFailure, type FurtherSearch, type WorldContext, WorldFindings } from './findings.js'
 import type { WorldsPlan } from './plan.js'
 import { propertiesShowing, savedWorldsOf } from './saved.js'
 import type { JobOnWorld } from './worker.js'
+import { withJudgedWorkload } from './workload.js'
 
 /** The runs of a world whose saved failure is not reproduced. */
 const SAVED_WORLD_RUNS = 50
@@ -52,6 +54,7 @@ export class WorldSearch implements FurtherSearch {
   /** The failure of the next world, which an earlier turn has left to a later one. Impure code might not show it again. */
   #postponed: FailedJob['result'] | undefined
   #hasDiffered = false
+  #keepsListsWhole = false
   #next = 0
   #work = 0
   #extent = NO_WORLDS
@@ -111,9 +114,11 @@ export class WorldSearch implements FurtherSearch {
 
   async #replaySaved(): Promise<void> {
     const plan = { ...this.plan.reproduction, runs: SAVED_WORLD_RUNS }
-    for (const { config, smallest, property } of savedWorldsOf(this.lead)) {
-      const target = this.#targetIn(config, property)
-      if (target !== undefined) await this.findings.replay(this.lead, target, plan, smallest)
+    for (const { config, smallest, property, retire } of savedWorldsOf(this.lead)) {
+      const inWorld = this.#targetIn(config, property)
+      const target = inWorld && (await withJudgedWorkload(this.context, inWorld, property))
+      if (target?.generatedWorkload?.standing === 'excluded') retire()
+      else if (target !== undefined) await this.findings.replay(this.lead, target, plan, smallest)
     }
   }
 
@@ -124,6 +129,7 @@ export class WorldSearch implements FurtherSearch {
       target: wireTarget({ ...this.lead, properties: this.findings.open, copy }, undefined),
       request: { seed, index, depth: reproduction.depth, cleared: this.#cleared },
       hasDiffered: this.#hasDiffered,
+      pins: { keepsListsWhole: this.#keepsListsWhole },
     }
   }
 
@@ -194,7 +200,8 @@ export class WorldSearch implements FurtherSearch {
   async #confirm([failure, ...others]: readonly (WorldFailure & Partial<ShrunkWorld>)[], copy?: 'new'): Promise<void> {
     const { config, seed, path, property, symptom, smallest = config as ShrunkWorld['smallest'] } = failure!
     const inWorld = this.#targetIn(config, property)
-    const target = inWorld && { ...withTimeOfRun(inWorld, path), ...(copy && { copy }) }
+    const judged = inWorld && (await withJudgedWorkload(this.context, inWorld, property))
+    const target = judged && { ...withTimeOfRun(judged, path), ...(copy && { copy }) }
     const oneRun = { ...this.plan.reproduction, seed, start: path }
     const checked = target && (await confirmFailure(this.context, target, oneRun, { property, path, smallest }))
     const isUnconfirmed = checked?.world?.isUnconfirmed
@@ -202,7 +209,11 @@ export class WorldSearch implements FurtherSearch {
     const isCleared = isUnconfirmed && symptom === 'stall'
     if (isCleared) this.#cleared = { ...this.#cleared, [property!]: (this.#cleared[property!] ?? 0) + 1 }
     if (checked === undefined || isCleared) return
-    this.findings.close(this.#checked.filter(({ name }) => (property ?? name) === name))
+    // After a doubtful failure, the search goes on with whole lists, where a failure of the same property would count.
+    if (hasMixedWorkload(checked.target) && !this.#keepsListsWhole) {
+      this.#keepsListsWhole = true
+      this.#postponed = undefined
+    } else this.findings.close(this.#checked.filter(({ name }) => (property ?? name) === name))
     this.findings.add(checked)
   }
 

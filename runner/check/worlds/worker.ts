@@ -5,6 +5,9 @@
 import {
   designConstantsOf,
   failsToo,
+  type GeneratedWorkload,
+  judgeWorkload,
+  type ScenarioPins,
   ScenarioSpace,
   type SharedFailure,
   type ShrunkWorld,
@@ -25,6 +28,7 @@ export interface JobOnWorld {
   readonly request: WorldRequest
   /** Whether a step of an earlier world has differed from the base's, so that this one need not be compared. */
   readonly hasDiffered?: boolean
+  readonly pins?: ScenarioPins
 }
 
 export type WorldJob =
@@ -39,14 +43,23 @@ export interface BaseFailureJob {
   readonly failure: Omit<SharedFailure, 'config' | 'faults'>
 }
 
+/** Asks whether a failure with the generated workload of the target counts. `property` is absent if the model threw. */
+export interface WorkloadJob {
+  readonly type: 'workload'
+  readonly target: WireTarget
+  readonly property: string | undefined
+  readonly pins: ScenarioPins
+}
+
 declare module '../../workers/messages.js' {
   interface CommandJobs {
-    worlds: WorldJob | BaseFailureJob
+    worlds: WorldJob | BaseFailureJob | WorkloadJob
   }
   interface Answers {
     world: WorldResult
     shrinkWorld: ShrunkWorld
     baseFailure: { readonly isSharedByBase: boolean }
+    workload: GeneratedWorkload
   }
 }
 
@@ -60,7 +73,7 @@ const WATCHDOG_SECONDS = { world: 30, shrinkWorld: 300 }
 export async function answerWorldJob(job: WorldJob, shouldStop: () => boolean): Promise<WorldResult | ShrunkWorld> {
   const { suite, protocol, properties } = await loadWireTarget(job.target)
   const constants = designConstantsOf(await loadWireTarget({ ...job.target, copy: undefined }))
-  const checker = new WorldChecker(new ScenarioSpace(suite, protocol, properties), constants)
+  const checker = new WorldChecker(new ScenarioSpace(suite, protocol, properties, job.pins), constants)
   const seconds = WATCHDOG_SECONDS[job.type]
   const answer = () =>
     job.type === 'world' ? checker.check(job.request) : checker.shrink(job.request, job.failure, shouldStop)
@@ -80,4 +93,10 @@ export async function answerBaseFailure({
   const { suite, options } = await loadWireTarget(target)
   const base = shippedBaseOf(suite, property)!
   return { isSharedByBase: failsToo(base.protocol, base.property, { ...failure, ...options }) }
+}
+
+export async function answerWorkload({ target, property, pins }: WorkloadJob): Promise<GeneratedWorkload> {
+  const { suite, protocol, options } = await loadWireTarget(target)
+  const violated = suite.properties.find(({ name }) => name === property)
+  return judgeWorkload(new ScenarioSpace(suite, protocol, [], pins), options.config!, violated)!
 }
