@@ -102,7 +102,9 @@ function deduplicated(ticket: { readonly ticket?: string }, { hasBug = false }: 
     invoke: {
       write: (state, { id, ticket, value }) =>
         next(
-          ticket && state.seen.includes(ticket) ? state : state.merge({ seen: state.seen.push(ticket ?? null), value: value! }),
+          ticket && state.seen.includes(ticket)
+            ? state
+            : state.merge({ seen: state.seen.push(ticket ?? null), value: value! }),
           complete(id),
         ),
       read: (state, { id }) => next(state, complete(id, hasBug ? (state.value ?? 0) : state.value)),
