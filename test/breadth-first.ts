@@ -92,12 +92,14 @@ export function decoded(system: System, state: State): ReferenceState {
   const names = Object.keys(at.budgets) as (keyof typeof at.budgets)[]
   const time = system.timeAt(state)
   const partition = state[at.partition]!
+  const ages = system.ages?.of(state[at.ages]!, system.inFlight(state))
   return {
     nodes: Object.fromEntries(nodes),
-    flight: system.inFlight(state).map((envelope) => ({
+    flight: system.inFlight(state).map((envelope, i) => ({
       from: cluster.nodes[messages.senderOf(envelope)]!.id,
       to: cluster.nodes[messages.receiverOf(envelope)]!.id,
       message: messages.bodyOf(envelope),
+      age: ages?.[i] ?? 0,
     })),
     clients: cluster.clients.map((_, c) => {
       const word = state[at.clients + c]!

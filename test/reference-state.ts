@@ -19,10 +19,18 @@ export interface ReferenceNode {
   readonly marks: readonly string[]
 }
 
+export interface ReferenceEnvelope {
+  readonly from: string
+  readonly to: string
+  readonly message: object
+  /** The ticks that count against `maxDelay`. */
+  readonly age: number
+}
+
 export interface ReferenceState {
   readonly nodes: Readonly<Record<string, ReferenceNode>>
   /** Oldest first. */
-  readonly flight: readonly { from: string; to: string; message: object }[]
+  readonly flight: readonly ReferenceEnvelope[]
   /** `option` is the index of the pending operation in its `anyOf`, and otherwise 0. */
   readonly clients: readonly { ended: number; openAt: string | null; option: number; deaths: number }[]
   readonly history: readonly ReferenceEvent[]
@@ -46,7 +54,7 @@ export function written(value: unknown): string {
 
 const texts = new WeakMap<object, string>()
 
-/** Like `written`, for the messages and envelopes that many states share. */
+/** Like `written`, for the messages that many states share. */
 export function writtenOnce(value: object): string {
   if (!texts.has(value)) texts.set(value, written(value))
   return texts.get(value)!
@@ -64,8 +72,8 @@ export function canonical(s: ReferenceState, fifo: boolean): string {
     s.skews[id],
   ])
   const links = new Map<string, string[]>()
-  for (const { from, to, message } of s.flight)
-    links.set(`${from} ${to}`, [...(links.get(`${from} ${to}`) ?? []), writtenOnce(message)])
+  for (const { from, to, message, age } of s.flight)
+    links.set(`${from} ${to}`, [...(links.get(`${from} ${to}`) ?? []), `${writtenOnce(message)} ${age}`])
   const flight = [...links].map(([link, queue]) => [link, fifo ? queue : queue.sort()]).sort()
   // Unlimited budgets never change.
   const budgets = Object.entries(s.budgets)

@@ -3,9 +3,18 @@
  * must stop at the deadlines of all states, and each stop multiplies the stored times. This one stays small, and so gets past several
  * deadlines in turn, each of which depends on when the one before was met. It proves nothing.
  */
-import { type ChosenEvent, EVENT, kindOf, Run, type State, type System, timeoutEvent } from '../../kernel/index.js'
+import {
+  type ChosenEvent,
+  EVENT,
+  kindOf,
+  operandOf,
+  Run,
+  type State,
+  type System,
+  timeoutEvent,
+} from '../../kernel/index.js'
 import { keptDeliveries, NextDeadlines } from '../../kernel/internal.js'
-import { tickEvent } from '../../kernel/system/time/index.js'
+import { tickEvent, ticksAllowed, ticksUntilDue } from '../../kernel/system/time/index.js'
 
 /** Where the clock stops, in ticks from a deadline. */
 export type Stops = readonly number[]
@@ -22,6 +31,8 @@ export class FollowingSearch {
   readonly #deadlines: NextDeadlines
   /** For each state, the most timeouts that were left in it. With fewer, it can do nothing new. */
   readonly #seen = new Map<string, number>()
+  /** By local state, the true times of the deadlines that its deliveries have had. */
+  readonly #deadlinesOfReceivers = new Map<number, Set<number>>()
   states = 0
   lastTick = 0
 
@@ -74,12 +85,30 @@ export class FollowingSearch {
 
   #leapsFrom(state: State, events: readonly number[]): number[] {
     const { system } = this
-    const ticksLeft = system.cluster.clock!.horizon - system.timeAt(state)
     const deadlines = [...events, ...withheldSteps(system, state)].map((event) =>
       this.#deadlines.ticksUntil(state, event),
     )
+    if (system.ages !== undefined) deadlines.push(...this.#receiverDeadlines(state, events, deadlines))
     const lengths = new Set(deadlines.flatMap((ticks) => this.stops.map((offset) => ticks + offset)))
-    return [...lengths].filter((ticks) => ticks >= 1 && ticks <= ticksLeft).map((ticks) => tickEvent(ticks))
+    const allowed = ticksAllowed(system, state)
+    lengths.add(ticksUntilDue(system, state))
+    return [...lengths].filter((ticks) => ticks >= 1 && ticks <= allowed).map((ticks) => tickEvent(ticks))
+  }
+
+  /**
+   * With `maxDelay`, a message cannot wait for a distant deadline of its receiver, so time must get there before the message is
+   * sent. Returns the ticks until the deadlines that deliveries have had in the present local states.
+   */
+  #receiverDeadlines(state: State, events: readonly number[], deadlines: readonly number[]): number[] {
+    const { cluster, messages } = this.system
+    const time = this.system.timeAt(state)
+    for (const [i, event] of events.entries()) {
+      if (kindOf(event) !== EVENT.deliver || deadlines[i] === Infinity) continue
+      const receiver = state[messages.receiverOf(operandOf(event))]!
+      this.#deadlinesOfReceivers.getOrInsertComputed(receiver, () => new Set()).add(time + deadlines[i]!)
+    }
+    const known = cluster.nodes.flatMap((_, node) => [...(this.#deadlinesOfReceivers.get(state[node]!) ?? [])])
+    return known.map((deadline) => deadline - time)
   }
 
   #isNew(state: State): boolean {

@@ -1,6 +1,6 @@
 /** The clocks that leap: one that stops only around deadlines, two that make a few very long leaps, and one that leaps at random. */
 import { EVENT, isQuiescent, kindOf, type Run, type State, type System } from '../../kernel/index.js'
-import { type ExtendedClock, TIME_MAX, tickEvent } from '../../kernel/system/time/index.js'
+import { type ExtendedClock, TIME_MAX, tickEvent, ticksAllowed } from '../../kernel/system/time/index.js'
 import { LAST_LEAPING_TICK, type RandomSource, type Scheduler, schedulerDefault } from '../walks/schedulers/index.js'
 import { DEPTH_DEFAULT } from '../walks/schedules.js'
 import { walk } from '../walks/walk.js'
@@ -53,7 +53,7 @@ export function leapingRun(system: System, random: RandomSource, scale: number):
       choose(state, steps, faults) {
         const event = policy.choose(state, steps, faults)
         if (event === undefined || kindOf(event) !== EVENT.tick || random.nextInt(0, 3) === 0) return event
-        return tickEvent(Math.min(random.nextInt(1, longest), ticksLeft(state)))
+        return tickEvent(Math.min(random.nextInt(1, longest), ticksAllowed(system, state)))
       },
     }
   }

@@ -58,6 +58,8 @@ export interface EngineModel {
   readonly changes?: RetiredChanges
   isDead(local: number, envelope: number): boolean
   mayHappen(event: number): boolean
+  /** Present if messages age. Returns the address of the tick in the current row, or 0 if time waits. */
+  agingTick?(): number
   /** Canonicalises the current row in place. Called only with `TRAIT.forms`. */
   canonicalise(): void
   /** Present if `canonicalise` may intern values. Returns the number of interned values. */

@@ -18,9 +18,20 @@ export const NO_NUMBER = 0xffffffff
 export const NEVER_EXPLORED = NO_NUMBER - 1
 /** Target of an event whose precondition depends on the whole state. */
 export const WHOLE_STATE = NO_NUMBER - 1
+/** Target of a tick that ages the messages. The engine asks the model for it in each state. */
+export const AGING_TICK = NO_NUMBER - 2
 
 /** Feature flags of a model. Must match `wasm/traits.ts`. */
-export const TRAIT = { fifo: 1, repeats: 2, drops: 4, discounts: 8, forms: 16, narrow: 32, unsent: 64 } as const
+export const TRAIT = {
+  fifo: 1,
+  repeats: 2,
+  drops: 4,
+  discounts: 8,
+  forms: 16,
+  narrow: 32,
+  unsent: 64,
+  ages: 128,
+} as const
 
 /**
  * Built-in projections of a word: its value (for a node, the local state), the inbox, or whether the inbox is empty.
@@ -100,6 +111,7 @@ export class Engine {
       queryChange: (change: number, value: number) => this.#query(QUERY.change, change, value),
       queryIsDead: (local: number, envelope: number) => this.#query(QUERY.isDead, local, envelope),
       queryIsEnabled: (event: number, row: number) => this.#withRow(row, () => this.#model.mayHappen(event)),
+      queryTick: (row: number) => this.#withRow(row, () => this.#query(QUERY.tick, 0, 0)),
       queryTree: (tree: number, row: number) => this.#withRow(row, () => this.#query(QUERY.tree, tree, 0)),
       reportImpure: (tree: number) => {
         throw this.#impurity(tree)
@@ -137,7 +149,7 @@ export class Engine {
 
   /** The part of the memory that a query reads. */
   #rowOf(kind: number, tree: number): ArrayLike<number> {
-    if (kind !== QUERY.tree) return kind === QUERY.seen ? this.row : []
+    if (kind !== QUERY.tree) return kind === QUERY.seen || kind === QUERY.tick ? this.row : []
     return this.#stepWatches.some(({ step }) => step === this.#functions[tree]) ? this.#stepRow : this.row
   }
 
@@ -173,6 +185,8 @@ export class Engine {
         return model.changed(a, b)
       case QUERY.isDead:
         return model.isDead(a, b) ? 1 : 0
+      case QUERY.tick:
+        return model.agingTick!()
       case QUERY.seen:
         return this.#watches[a]!.seen(b) ? 1 : 0
       case QUERY.step:

@@ -29,6 +29,7 @@ export const QUERY = {
   retiredMatch: 13,
   /** Not a query: the change id of a projection that the next query is the first of a step property to read. */
   projection: 14,
+  tick: 15,
 } as const
 
 export class ModelMismatch extends Error {

@@ -1,6 +1,7 @@
 /**
  * The fault-free continuation of a system: no further fault occurs, and the bounds that only keep a search finite are
  * lifted. Timers fire and nodes recover whatever is left of their budgets, and time goes on past the horizon.
+ * Messages do not age, which only adds behaviours, and keeps a wait for a recovery from letting one expire.
  * For liveness, only the events that its fairness forces are taken.
  */
 import { BUDGETS, type BudgetName, EVENT, eventOfBudget, RECOVERIES } from '../../kernel/base/events/index.js'
@@ -15,6 +16,7 @@ import {
   timeoutEvent,
 } from '../../kernel/index.js'
 import { keptDeliveries, ticksUntilWork } from '../../kernel/internal.js'
+import { NOTHING_AGED } from '../../kernel/system/time/index.js'
 import { isListedInvocation, type Listing, openEntriesLeft } from '../../kernel/system/workload/index.js'
 
 export interface ContinuationOptions {
@@ -47,7 +49,7 @@ export class Continuation {
     )
   }
 
-  /** Returns the state without its remaining budgets. The other methods expect such states. */
+  /** Returns the state without its remaining budgets and ages. The other methods expect such states. */
   enter(state: State): State {
     return this.#resetBudgets([...state])
   }
@@ -139,6 +141,7 @@ export class Continuation {
 
   #resetBudgets(state: number[]): State {
     for (const [slot, value] of this.#budgets) state[slot] = value
+    if (this.system.ages !== undefined) state[this.system.at.ages] = NOTHING_AGED
     return state
   }
 }

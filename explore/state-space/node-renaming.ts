@@ -107,6 +107,7 @@ export class NodeRenaming {
     if (location === at.partition) return word === 0 ? 0 : this.#splits[word - 1]! + 1
     if (location >= at.clients && location < at.clients + cluster.clients.length)
       return client.isPending(word) ? client.withPending(word, this.permutation[client.pendingNode(word)]!) : word
+    if (location === at.ages) return this.system.ages?.translated(word, (envelope) => this.envelope(envelope)) ?? word
     // The nodes' clock skews follow the time.
     if (at.time >= 0 && location > at.time) return words[at.time + 1 + this.inverse[location - at.time - 1]!]!
     return word

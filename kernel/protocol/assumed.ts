@@ -1,5 +1,5 @@
 /** Derives a protocol that states one more assumption, so that a check can try a piece of advice before it gives it. */
-import type { AnyProtocol, ErasedProtocol } from './protocol.js'
+import type { AnyProtocol, Clock, ErasedProtocol } from './protocol.js'
 import { baseOf, markExtended, registerVariant } from './provenance.js'
 
 /** The result has the name of `protocol`, and is a variant of the same base. */
@@ -16,4 +16,15 @@ export function withDurableSends(protocol: AnyProtocol, name: string): AnyProtoc
   const role = roles[name]!
   const durable = markExtended({ ...role, definition: { ...role.definition, durableSends: true } }, role)
   return withOptions(protocol, { roles: { ...roles, [name]: durable } })
+}
+
+/** A message that stays in flight after its delivery, or until it has an effect, has no delay that time could wait for. */
+export const allowsMaxDelay = ({ definition: { clock, network } }: AnyProtocol): boolean =>
+  clock !== undefined && network?.delivery !== 'repeated' && network?.ignored !== 'kept'
+
+/** Returns the protocol with this `maxDelay` in every configuration. It must pass `allowsMaxDelay`. */
+export function withMaxDelay(protocol: AnyProtocol, maxDelay: number): AnyProtocol {
+  const { clock } = protocol.definition
+  const declared = (config: never) => (typeof clock === 'function' ? clock(config) : clock) as Clock
+  return withOptions(protocol, { clock: (config: never) => ({ ...declared(config), maxDelay }) })
 }

@@ -147,7 +147,7 @@ test('undeclared partition shapes do not occur', () => {
 
 test.each([
   ['clock', 'the protocol to declare a clock'],
-  ['slow', 'a synchronous clock'],
+  ['slow', 'a synchronous clock, or one with maxDelay,'],
   ['byzantine', 'the protocol to declare its Byzantine messages (byzantine)'],
   ['unsynced', 'a role that is buffered'],
 ])('a budget of %s that could never be spent is refused', (name, what) => {

@@ -4,8 +4,8 @@ import type { Cluster } from './cluster.js'
 
 /**
  * An immutable global state. It holds, in order: the nodes' local states, the observers, the clients' progress, the
- * history, the current partition, the remaining budgets, the time and clock skews, and the in-flight envelopes in the
- * order sent.
+ * history, the current partition, the remaining budgets, the time and clock skews, the ages of the messages, and the
+ * in-flight envelopes in the order sent.
  */
 export type State = readonly number[]
 
@@ -21,6 +21,8 @@ export interface StateLayout {
   readonly budgets: Readonly<Record<BudgetName, number>>
   /** Holds the true time as a word of `TimeWords`, so read it with `System.timeAt`. Each node's skew follows. -1 without a clock. */
   readonly time: number
+  /** Holds a word of `Ages`; -1 unless the clock has `maxDelay`. A raised horizon does not change the layout. */
+  readonly ages: number
   readonly network: number
 }
 
@@ -47,6 +49,8 @@ export function stateLayoutOf({ nodes, clients, budgets, clock }: Cluster, hasOb
     return [name, isCounted ? next++ : -1] as const
   })
   const time = clock === null ? -1 : next
+  const afterClocks = clock === null ? next : next + 1 + nodes.length
+  const hasAges = clock !== null && clock.maxDelay < Infinity
   return {
     observers: hasObservers ? nodes.length : -1,
     clients: firstClient,
@@ -54,6 +58,7 @@ export function stateLayoutOf({ nodes, clients, budgets, clock }: Cluster, hasOb
     partition: history + 1,
     budgets: Object.fromEntries(slots) as Record<BudgetName, number>,
     time,
-    network: clock === null ? next : next + 1 + nodes.length,
+    ages: hasAges ? afterClocks : -1,
+    network: hasAges ? afterClocks + 1 : afterClocks,
   }
 }

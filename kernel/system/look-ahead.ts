@@ -82,6 +82,7 @@ function copyState(from: System, to: System, state: State): State {
     if (slot < cluster.nodes.length) return copyLocal(from, to, word)
     if (slot === at.observers) return to.observers.copied(from.observers, word)
     if (slot === at.time) return to.times.wordOf(from.times.timeOf(word))
+    if (slot === at.ages) return from.ages?.translated(word, (each) => copyEnvelope(from, to, each), to.ages) ?? word
     if (slot === at.history)
       return from.histories
         .eventsOf(word)

@@ -24,7 +24,7 @@ const listOperations = ({ workload, clients, nodes }: Cluster): unknown =>
   )
 
 const describeClock = ({ clock }: Cluster): string =>
-  [clock?.jumps, clock?.skew, clock?.synchronous, clock?.punctual].join(' ')
+  [clock?.jumps, clock?.skew, clock?.synchronous, clock?.maxDelay, clock?.punctual].join(' ')
 
 const listLies = ({ forgeries, nodes }: Cluster): string[] =>
   forgeries.map(({ from, to, message }) => canonicalText(toJson([nodes[from]!.id, nodes[to]!.id, message])))

@@ -54,6 +54,7 @@ function ofClock({ clock }: Cluster, { clock: original }: Cluster): (string | fa
     clock.horizon < original.horizon && 'an earlier horizon',
     (clock.skew < original.skew || original.jumps.some((jump) => !clock.jumps.includes(jump))) && 'less clock skew',
     clock.synchronous && !original.synchronous && 'a synchronous network',
+    clock.maxDelay < original.maxDelay && 'a lower maxDelay',
     clock.punctual && !original.punctual && 'punctual timers',
   ]
 }

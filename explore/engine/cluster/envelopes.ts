@@ -11,6 +11,8 @@ export class Envelopes {
   constructor(
     readonly engine: Engine,
     readonly environment: Environment,
+    /** The index of the environment word in a row. */
+    readonly environmentWord: number,
   ) {}
 
   rankOf(envelope: number): number {
@@ -26,12 +28,31 @@ export class Envelopes {
     const { messages, budget } = environment.system
     const { wasm } = this.engine
     const isFollowed = environment.mayHappen(eventOf(EVENT.deliver, envelope))
-    const delivery = isFollowed ? environment.reach(messages.linkOf(envelope)) : NEVER_EXPLORED
-    const loss = this.#gateOf(EVENT.lose, envelope)
+    const reach = isFollowed ? environment.reach(messages.linkOf(envelope)) : NEVER_EXPLORED
+    const delivery = environment.withAges(reach, `deliver ${envelope}`, (ages, word) =>
+      ages.isExpired(word, envelope) ? NO_NUMBER : ages.afterRemoval(word, envelope),
+    )
+    const loss = environment.withAges(this.#gateOf(EVENT.lose, envelope), `lose ${envelope}`, (ages, word) =>
+      ages.afterRemoval(word, envelope),
+    )
     const duplication = this.#gateOf(EVENT.duplicate, envelope)
     wasm.registerEnvelope(envelope, this.rankOf(envelope), delivery, loss, duplication)
-    if (budget.unsent.limit > 0)
-      wasm.registerDrop(envelope, this.#gateOf(EVENT.drop, envelope), messages.senderOf(envelope), this.#whileDown())
+    if (budget.unsent.limit > 0) {
+      const drop = environment.withAges(this.#gateOf(EVENT.drop, envelope), `drop ${envelope}`, (ages, word) =>
+        ages.afterDrop(word, envelope),
+      )
+      wasm.registerDrop(envelope, drop, messages.senderOf(envelope), this.#whileDown())
+    }
+    if (environment.system.ages !== undefined)
+      wasm.registerCopies(envelope, this.#copyEffects(envelope, true), this.#copyEffects(envelope, false))
+  }
+
+  /** Returns the address of what a duplicate does to the ages. Its two positions share a gate, which therefore cannot do that. */
+  #copyEffects(envelope: number, isAdjacent: boolean): number {
+    const change = this.environment.withAges(NO_NUMBER, `copy ${envelope} ${isAdjacent}`, (ages, word) =>
+      ages.afterDuplicate(word, envelope, isAdjacent),
+    )
+    return this.engine.write([0, 0, 1, this.environmentWord, change])
   }
 
   #gateOf(fault: number, envelope: number): number {

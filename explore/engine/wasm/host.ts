@@ -17,6 +17,8 @@ export declare function queryChange(change: u32, value: u32): u32
 export declare function queryIsDead(local: u32, envelope: u32): bool
 /** Tests an event whose precondition depends on the whole state at `row`. */
 export declare function queryIsEnabled(event: u32, row: usize): bool
+/** Returns the address of the tick in the state at `row`, as an environment event, or 0 if time waits. */
+export declare function queryTick(row: usize): u32
 /** Evaluates a state function at `row`. Returns the address of its result and read set (see `trees.ts`). */
 export declare function queryTree(tree: u32, row: usize): u32
 export declare function reportImpure(tree: u32): void

@@ -5,7 +5,7 @@
 import { NO_NUMBER } from './host'
 import { get, put, reserve } from './memory'
 import { ENVELOPES, INBOX_IDS, INBOXES, STASH } from './memory-map'
-import { FIFO, has, REPEATS, UNSENT } from './traits'
+import { AGES, FIFO, has, REPEATS, UNSENT } from './traits'
 
 export const EMPTY: u32 = 0
 const INBOX: usize = 12
@@ -19,8 +19,13 @@ const LONG_ENVELOPE: usize = 28
 export const DROP: usize = 16
 export const SENDER: usize = 20
 export const WHILE_DOWN: usize = 24
+/** If messages age, it ends with the effects of an adjacent and of a late duplicate. */
+const AGING_ENVELOPE: usize = 36
+export const ADJACENT_COPY: usize = 28
+export const LATE_COPY: usize = 32
 
 export function envelopeBytes(): usize {
+  if (has(AGES)) return AGING_ENVELOPE
   return has(UNSENT) ? LONG_ENVELOPE : ENVELOPE
 }
 

@@ -15,6 +15,8 @@ export const HOST_CANONICALISES: u32 = 16
 export const NARROW: u32 = 32
 /** The fault `unsent` has a budget. */
 export const UNSENT: u32 = 64
+/** Messages age, which the environment word records. */
+export const AGES: u32 = 128
 
 export function has(trait: u32): bool {
   return (load<u32>(TRAITS) & trait) !== 0

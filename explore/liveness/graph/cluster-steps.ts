@@ -7,10 +7,13 @@ import {
   kindOf,
   ModelError,
   protocolName,
+  type State,
   type System,
   timeoutEvent,
   viewOf,
 } from '../../../kernel/index.js'
+import { isDeliverable } from '../../../kernel/system/index.js'
+import { hasExpiredMessage, isExpired, NOTHING_AGED } from '../../../kernel/system/time/index.js'
 import type { ForEachScope, RelativeView } from '../../../properties/internal.js'
 import type { Judge } from '../../judging/judge.js'
 import type { ClusterSpace } from '../../state-space/cluster-space.js'
@@ -57,6 +60,7 @@ export class ClusterSteps implements LabelledSteps {
       else this.#take(state, event, label, visitor)
     }
     for (const event of system.native?.hiddenByConstraint(state) ?? []) visitor.blocked(equivalence.label(state, event))
+    for (const event of expiredDeliveries(system, state)) visitor.blocked(equivalence.label(state, event))
     if (system.budgetLeft(state, 'timeout') === 0) this.#fireTimersPastBudget(state, visitor)
     const { clock } = system.cluster
     if (clock !== null && system.timeAt(state) >= clock.horizon)
@@ -125,6 +129,15 @@ export class ClusterSteps implements LabelledSteps {
     for (const slot of this.#recoveries) if (refilled[slot] === 0) refilled[slot] = 1
     return refilled
   }
+}
+
+/** Fairness treats these as pending, as it would without `maxDelay`. Otherwise an expiry would be a loss that liveness must survive. */
+function expiredDeliveries(system: System, state: State): number[] {
+  if (!hasExpiredMessage(system, state)) return []
+  const fresh = state.with(system.at.ages, NOTHING_AGED)
+  const isPending = (envelope: number, i: number): boolean =>
+    isExpired(system, state, envelope) && isDeliverable(system, fresh, system.at.network + i)
+  return [...new Set(system.inFlight(state).filter(isPending))].map((envelope) => eventOf(EVENT.deliver, envelope))
 }
 
 export function fairCluster(space: ClusterSpace, judge: Judge): FairModel {

@@ -1,5 +1,6 @@
 /** Decides whether the fault-free continuation of a state can reach a goal. */
 import { catchModelError, ModelError, type State } from '../../../kernel/index.js'
+import { hasExpiredMessage } from '../../../kernel/system/time/index.js'
 import type { Listing } from '../../../kernel/system/workload/index.js'
 import type { Judge } from '../../judging/judge.js'
 import { ContinuationExplorer, type GoalReachability } from './explorer.js'
@@ -50,9 +51,10 @@ export class ProgressProbe {
     return 'reachable'
   }
 
-  /** Like `probe`, in one listed workload of an open one. */
+  /** Like `probe`, in one listed workload of an open one. A run in which a message has expired need not finish. */
   probeIn(state: State, listing: Listing | undefined): GoalReachability {
     const explorer = this.#explorer
+    if (hasExpiredMessage(explorer.system, state)) return 'reachable'
     explorer.continuation.listing = listing
     explorer.forgetFailures()
     const result = catchModelError(() => this.#probe(explorer.continuation.enter(state)))

@@ -3,7 +3,7 @@
  * give the same steps at every scale, until the time makes a difference to the model.
  */
 import { EVENT, kindOf, type State, type System } from '../../../kernel/index.js'
-import { tickEvent } from '../../../kernel/system/time/index.js'
+import { tickEvent, ticksUntilDue } from '../../../kernel/system/time/index.js'
 import { type Policy, pick, type RandomSource, type Scheduler } from './scheduler.js'
 
 /**
@@ -44,7 +44,7 @@ class LeapingPolicy implements Policy {
 
   constructor(
     private readonly inner: Policy,
-    system: System,
+    private readonly system: System,
     private readonly random: RandomSource,
     longest: number,
   ) {
@@ -56,19 +56,20 @@ class LeapingPolicy implements Policy {
   choose(state: State, steps: readonly number[], faults: readonly number[]): number | undefined {
     const others = steps.filter((event) => kindOf(event) !== EVENT.tick)
     const mayTick = others.length < steps.length
-    if (mayTick && this.#chance(this.#tickPercent)) return this.#leap()
+    if (mayTick && this.#chance(this.#tickPercent)) return this.#leap(state)
     const chosen = this.inner.choose(state, others, faults)
     this.#idleLeaps = chosen === undefined ? this.#idleLeaps + 1 : 0
-    return chosen ?? (mayTick && this.#idleLeaps <= IDLE_LEAPS_MAX ? this.#leap() : undefined)
+    return chosen ?? (mayTick && this.#idleLeaps <= IDLE_LEAPS_MAX ? this.#leap(state) : undefined)
   }
 
   revise(state: State, event: number, drawn: number): number {
     return this.inner.revise?.(state, event, drawn) ?? drawn
   }
 
-  #leap(): number {
+  #leap(state: State): number {
+    const most = Math.min(this.#ticksLeft, ticksUntilDue(this.system, state))
     const share = this.random.nextInt(1, PARTS) / PARTS
-    const ticks = this.#chance(SINGLE_TICK_PERCENT) ? 1 : Math.min(this.#ticksLeft, Math.ceil(share * this.#longest))
+    const ticks = this.#chance(SINGLE_TICK_PERCENT) ? 1 : Math.min(most, Math.ceil(share * this.#longest))
     this.#ticksLeft -= ticks
     return tickEvent(ticks)
   }

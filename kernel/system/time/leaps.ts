@@ -1,6 +1,7 @@
 /**
- * A leap is a tick in which many ticks pass, with no other step between them. Nothing but the time changes in a tick, so a leap is
- * allowed wherever one tick is, and it keeps every skew. Programs cannot leap, because their timers and keys are due at certain ticks.
+ * A leap is a tick in which many ticks pass, with no other step between them. No node changes in a tick, so a leap is allowed wherever
+ * one tick is, until a message is due (`delays.ts`), and it keeps every skew. Programs cannot leap, because their timers and keys are due
+ * at certain ticks.
  */
 import { EVENT } from '../../base/events/index.js'
 import type { ScheduledEvent } from '../../base/scheduled-event.js'
@@ -16,6 +17,12 @@ export type Timetable = readonly (readonly [from: number, ticks: number])[]
 export interface ExtendedClock {
   readonly lastTick: number
   readonly leaps?: Timetable
+}
+
+/** The ticks from this time to the end of the leap in which it lies, if any. */
+export function restOfLeap(leaps: Iterable<Timetable[number]>, time: number): number | undefined {
+  for (const [from, ticks] of leaps) if (from <= time && time < from + ticks) return from + ticks - time
+  return undefined
 }
 
 export const tickOf = (ticks: number): ScheduledEvent => (ticks === 1 ? { type: 'tick' } : { type: 'tick', by: ticks })

@@ -1,0 +1,73 @@
+/**
+ * What `maxDelay` means for the passing of time. `test/reference-delays.ts` states the same rules plainly.
+ *
+ * Time waits for a message that has used up its delay. Forbidding a late delivery instead would act as a loss without a budget.
+ * Only a crash or a partition lets a message expire. It then stays in flight for ever, as any message may without the option, so
+ * the option removes runs and adds none.
+ */
+import { FLAG } from '../events.js'
+import type { State } from '../layout.js'
+import type { SystemTables } from '../tables.js'
+import { restOfLeap } from './leaps.js'
+
+/** A paused node may have the message in its socket already, so its pause is no delay of the network. */
+export function isAging({ locals, messages }: SystemTables, state: State, envelope: number): boolean {
+  const [sender, receiver] = [state[messages.senderOf(envelope)]!, state[messages.receiverOf(envelope)]!]
+  return !locals.has(sender, FLAG.slow) && !locals.has(receiver, FLAG.slow) && !locals.has(receiver, FLAG.paused)
+}
+
+export function isCutOff({ at, messages, splits }: SystemTables, state: State, envelope: number): boolean {
+  const partition = state[at.partition]!
+  return partition > 0 && splits[partition - 1]!.blocked[messages.linkOf(envelope)] === 1
+}
+
+/** Whether time waits for this message once it is due. On a FIFO link, the messages ahead of it must then arrive as well. */
+export const isAwaited = (system: SystemTables, state: State, envelope: number): boolean =>
+  isAging(system, state, envelope) &&
+  system.isUp(state, system.messages.receiverOf(envelope)) &&
+  !isCutOff(system, state, envelope)
+
+/** The ticks that may pass before some message must be delivered; `Infinity` if none must. */
+export function ticksUntilDue(system: SystemTables, state: State): number {
+  const { ages, at, cluster, messages } = system
+  if (ages === undefined) return Infinity
+  const inFlight = system.inFlight(state)
+  const blockedLinks: number[] = []
+  let ticks = Infinity
+  for (const [i, age] of ages.of(state[at.ages]!, inFlight).entries()) {
+    const link = messages.linkOf(inFlight[i]!)
+    if (age > ages.maxDelay) {
+      if (cluster.fifo) blockedLinks.push(link)
+    } else if (!blockedLinks.includes(link) && isAwaited(system, state, inFlight[i]!))
+      ticks = Math.min(ticks, ages.maxDelay - age)
+  }
+  return ticks
+}
+
+/** The longest leap from a state, as far as the horizon and `maxDelay` decide it. */
+export const ticksAllowed = (system: SystemTables, state: State): number =>
+  Math.min((system.cluster.clock?.horizon ?? 0) - system.timeAt(state), ticksUntilDue(system, state))
+
+/** The length of the tick that searches list. A due message interrupts a leap of the timetable, which goes on afterwards. */
+export function listedTicks(system: SystemTables, state: State): number {
+  const { leaps } = system.cluster
+  if (leaps === undefined) return 1
+  const time = system.timeAt(state)
+  if (system.ages === undefined) return leaps.get(time) ?? 1
+  return Math.min(restOfLeap(leaps, time) ?? 1, ticksAllowed(system, state))
+}
+
+/** The word of the ages after this many ticks. The system must have ages. */
+export function agesAfterTicks(system: SystemTables, state: State, ticks: number): number {
+  const inFlight = system.inFlight(state)
+  const before = system.ages!.of(state[system.at.ages]!, inFlight)
+  const after = before.map((age, i) => (isAging(system, state, inFlight[i]!) ? age + ticks : age))
+  return system.ages!.wordOf(inFlight, after)
+}
+
+export const isExpired = ({ ages, at }: SystemTables, state: State, envelope: number): boolean =>
+  ages?.isExpired(state[at.ages]!, envelope) ?? false
+
+/** Whether some message will never arrive. The design assumes that this does not happen, so the run need not finish. */
+export const hasExpiredMessage = ({ ages, at }: SystemTables, state: State): boolean =>
+  ages?.hasExpired(state[at.ages]!) ?? false
