@@ -2,11 +2,8 @@
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { buildSync } from 'esbuild'
-import { collectLicences } from './licences.mjs'
 
 const GUEST = 'programs/simulation/guest'
-/** Imports of `readable-stream` that the library itself provides. */
-const PROVIDED = ['abort-controller', 'buffer', 'process/', 'string_decoder']
 
 /**
  * Converts the import and export statements that esbuild prints. Its own CommonJS output defines two getters for each
@@ -25,39 +22,32 @@ function toCommonJs(text) {
 }
 
 function bundle(root, entryPoints, external) {
-  const { outputFiles, metafile } = buildSync({
+  const { outputFiles } = buildSync({
     absWorkingDir: root,
     entryPoints,
     external,
     outdir: 'guest',
     bundle: true,
     write: false,
-    metafile: true,
     format: 'esm',
     platform: 'browser',
-    target: 'node20.19',
+    target: 'node26',
     minifyWhitespace: true,
-    legalComments: 'none',
     logLevel: 'warning',
-    // An alias leaves `events/events.js` alone only if that has an alias of its own.
-    alias: { events: 'node:events', 'events/events.js': './node_modules/events/events.js' },
   })
-  const parts = Object.fromEntries(outputFiles.map(({ path, text }) => [basename(path, '.js'), toCommonJs(text)]))
-  return { parts, inputs: Object.keys(metafile.inputs) }
+  return Object.fromEntries(outputFiles.map(({ path, text }) => [basename(path, '.js'), toCommonJs(text)]))
 }
 
-/** Each file of the library becomes a script of its own, with the packages that it imports. */
+/** Each file of the library becomes a script of its own. */
 export function compileGuest(root) {
   const folder = `${GUEST}/environment/library`
   const files = readdirSync(join(root, folder)).map((file) => `${folder}/${file}`)
   const siblings = files.map((file) => `./${basename(file, '.ts')}.js*`)
-  const { parts, inputs } = bundle(root, files, ['../core.js*', 'node:events', ...siblings, ...PROVIDED])
-  return { code: { core: bundle(root, [`${GUEST}/main.ts`], []).parts.main, library: parts }, inputs }
+  const library = bundle(root, files, ['../core.js*', 'node:*', ...siblings])
+  return { core: bundle(root, [`${GUEST}/main.ts`], []).main, library }
 }
 
 export async function writeGuest(root, outdir) {
-  const { code, inputs } = compileGuest(root)
   mkdirSync(join(outdir, 'parts'), { recursive: true })
-  writeFileSync(join(outdir, 'parts/guest.json'), JSON.stringify(code))
-  writeFileSync(join(outdir, 'parts/guest.LICENSE.txt'), collectLicences(root, inputs))
+  writeFileSync(join(outdir, 'parts/guest.json'), JSON.stringify(compileGuest(root)))
 }

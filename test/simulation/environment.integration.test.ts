@@ -26,10 +26,46 @@ const sandboxOf = (file: string) =>
     }),
   )
 
-describe.each(['web-apis.mjs', 'node-modules.mjs', 'pure-functions.mjs'])('%s behaves as in Node', (name) => {
+const PROBES = ['web-apis', 'node-modules', 'pure-functions', 'current/language', 'current/platform', 'current/streams']
+
+describe.each(PROBES.map((name) => `${name}.mjs`))('%s behaves as in Node', (name) => {
   const sandbox = sandboxOf(programPath(name))
   test.each(Object.entries(runInNode(programPath(name))))('%s', (method, expected) => {
     expect(outcomeInSandbox(sandbox, method)).toEqual(expected)
+  })
+})
+
+describe('what is not simulated is refused by name', () => {
+  const uses = {
+    BroadcastChannel: 'new BroadcastChannel("a")',
+    CloseEvent: 'new CloseEvent("close")',
+    CompressionStream: 'new CompressionStream("gzip")',
+    ErrorEvent: 'new ErrorEvent("error")',
+    MessageEvent: 'new MessageEvent("message")',
+    'Storage.prototype.getItem': 'sessionStorage.getItem("a")',
+    'URL.createObjectURL': 'URL.createObjectURL()',
+    'WebAssembly.promising': 'WebAssembly.promising()',
+    'async_hooks.AsyncResource.prototype.asyncId': 'new (load("async_hooks").AsyncResource)("a").asyncId()',
+    'diagnostics_channel.subscribe': 'load("diagnostics_channel").subscribe("a", String)',
+    'http.ServerResponse.prototype.writeInformation': 'load("http").ServerResponse.prototype.writeInformation()',
+    'import.meta.resolve': 'import.meta.resolve("installed")',
+    'navigator.locks': 'Promise.allSettled([0, 1].map(() => navigator.locks.request("a", () => JSON.parse("{"))))',
+    'net.Server.prototype[Symbol.asyncDispose]': 'load("net").Server.prototype[Symbol.asyncDispose]()',
+    'process.addUncaughtExceptionCaptureCallback': 'process.addUncaughtExceptionCaptureCallback(String)',
+    'sqlite.DatabaseSync': 'load("node:sqlite").DatabaseSync',
+    'util.getCallSites': 'load("util").getCallSites()',
+  }
+  const methods = Object.entries(uses).map(
+    ([name, use]) => `${JSON.stringify(name)}: async () => { try { await ${use} } catch {} }`,
+  )
+  const sandbox = new Sandbox(
+    writeProgram({
+      'main.mjs': `const load = process.getBuiltinModule\nexport const main = () => ({ ${methods.join(',\n')} })`,
+      'node_modules/installed/index.js': '',
+    }),
+  )
+  test.each(Object.keys(uses))('%s', (name) => {
+    expect(() => runMethod(sandbox, name)).toThrow(`${name} is not simulated`)
   })
 })
 
@@ -37,11 +73,11 @@ describe('sources of nondeterminism', () => {
   const sandbox = new Sandbox(
     writeProgram({
       'main.mjs': `
-        import { randomBytes, randomInt } from 'node:crypto'
+        import { randomBytes, randomInt, randomUUIDv7 } from 'node:crypto'
         import { hostname } from 'node:os'
-        const clocks = () => [Date.now(), +new Date(), performance.now(), Number(process.hrtime.bigint() / 1000000n)]
+        const clocks = () => [Date.now(), Temporal.Now.instant().epochMilliseconds, +new Date(), performance.now(), Number(process.hrtime.bigint() / 1000000n)]
         export const main = () => ({
-          random: () => [Math.random(), crypto.randomUUID(), randomBytes(8), randomInt(2 ** 40), hostname(), process.pid],
+          random: () => [Math.random(), crypto.randomUUID(), randomUUIDv7(), randomBytes(8), randomInt(2 ** 40), hostname(), process.pid],
           async elapsed() {
             const before = clocks()
             await new Promise((resolve) => setTimeout(resolve, 86_400_000))
@@ -63,7 +99,7 @@ describe('sources of nondeterminism', () => {
   })
 
   test('all clocks follow the timers', () => {
-    expect(runMethod(sandbox, 'elapsed').value).toEqual(Array(4).fill(86_400_000))
+    expect(runMethod(sandbox, 'elapsed').value).toEqual(Array(5).fill(86_400_000))
   })
 
   test('Intl formats the simulated date', () => {

@@ -52,11 +52,9 @@ function invoke(method: string, ...args: string[]) {
 
 /** The values that describe the simulated machine and process, and so differ from the host's. */
 const SIMULATED =
-  /^(process\.(arch|argv0?|config|env|execArgv|execPath|features|platform|p?pid|release|sourceMapsEnabled|title|versions?)|module\.globalPaths|worker_threads\..*)$/
+  /^(process\.(arch|argv0?|config|env|execArgv|execPath|features|platform|p?pid|sourceMapsEnabled|title)|module\.globalPaths|worker_threads\..*)$/
 /** Members that exist only because of how the test's process was started. */
 const OF_TEST_PROCESS = /^process\.(channel|connected|disconnect|emit|mainModule|send|noProcessWarnings)$/
-/** The simulated process is Node 20.19 on every host, and packages test for these later additions. */
-const AFTER_NODE_20 = /^process\.(addUncaughtExceptionCaptureCallback|execve|finalization|ref|threadCpuUsage|unref)$/
 const UNINSPECTED = /^(_|node:|domain|inspector|repl|trace_events|wasi)/
 
 test.each(builtinModules.filter((name) => !UNINSPECTED.test(name)))('%s', (name) => {
@@ -67,8 +65,7 @@ test.each(builtinModules.filter((name) => !UNINSPECTED.test(name)))('%s', (name)
     const isObject = typeof real[key] === 'object' && real[key] !== null
     const comparesType = SIMULATED.test(path) || (isObject && fingerprint(real[key]) === 'object')
     const actual = invoke(comparesType ? 'type' : 'read', name, key)
-    const value = AFTER_NODE_20.test(path) ? undefined : real[key]
-    const expected = comparesType ? typeof value : fingerprint(value)
+    const expected = comparesType ? typeof real[key] : fingerprint(real[key])
     // Packages read constants and pass functions around while they load.
     const mayBeRefused = typeof real[key] !== 'function' && !/^([A-Z_\d]+|constants)$/.test(key)
     return actual === expected || (mayBeRefused && actual === 'refused') ? [] : [{ path, actual, expected }]
@@ -76,6 +73,7 @@ test.each(builtinModules.filter((name) => !UNINSPECTED.test(name)))('%s', (name)
   expect(wrong).toEqual([])
   expect(invoke('type', name, 'noSuchMember')).toBe('undefined')
   if (name !== 'process') expect(invoke('keys', name)).toEqual(expect.arrayContaining(keys))
+  expect(invoke('keys', name).filter((key: string) => !(key in real))).toEqual([])
 })
 
 test.each([

@@ -40,6 +40,18 @@ const PROMISE_FORMS = [
   '(async function* () {})().return(a)',
   '(process.nextTick(() => a.catch(L)), a)',
   '(a.constructor, b)',
+  'Promise.try(() => a)',
+  'Array.fromAsync([a, b])',
+  'Array.fromAsync([1, 2], () => (L(), a))',
+  'Array.fromAsync({ length: 2, 0: a, 1: b })',
+  'Array.fromAsync((function* () { try { yield a; yield b } finally { L() } })(), () => b)',
+  'Array.fromAsync((async function* () { try { yield a } finally { await b } })(), () => { throw E })',
+  '(async () => { await using _ = { [Symbol.asyncDispose]: () => a }; await b })()',
+  '(async () => { try { await using _ = { [Symbol.dispose]() { throw E } }; await a } catch { L() } })()',
+  '(async () => { await using _ = { [Symbol.dispose]: () => a }, __ = { [Symbol.asyncDispose]() { throw E } } })()',
+  '(async () => { await using stack = new AsyncDisposableStack(); stack.defer(L); stack.adopt(a, (each) => each) })()',
+  '((stack) => (stack.use({ [Symbol.dispose]: () => a }), stack.use({ [Symbol.asyncDispose]: () => b }), stack.disposeAsync()))(new AsyncDisposableStack())',
+  '(async () => { await using items = (async function* () { try { yield } finally { await a } })(); await items.next() })()',
 ]
 
 function randomPromiseMethod(random: () => number): string {
@@ -59,7 +71,7 @@ function randomPromiseMethod(random: () => number): string {
 
 test('random promise programs have the order and the first unhandled rejection that they have in Node', () => {
   const random = seedrandom('promises')
-  const methods = Array.from({ length: 600 }, () => randomPromiseMethod(random))
+  const methods = Array.from({ length: 900 }, () => randomPromiseMethod(random))
   const file = writeProgram({
     'promises.mjs': `class Subclass extends Promise {}\nexport const main = () => ({ ...[${methods.join(',')}] })`,
   })

@@ -172,9 +172,9 @@ class ProgramBuilder {
           ? { entryPoints: [`./${entry}`] }
           : { stdin: { contents: generated.contents, resolveDir: folder } }),
         outfile: 'program.bundle.js',
-        target: 'node20.19',
-        // The promise hooks cannot see the handlers that a native `for await` adds to the items of an array.
-        supported: { 'for-await': false, 'dynamic-import': false },
+        target: 'esnext',
+        // The engine has no decorators, and would hand `import()` to the host.
+        supported: { decorators: false, 'dynamic-import': false },
         define: LOCATION_MARKERS,
         banner: { js: STRICT_BANNER },
         sourcemap: 'external',
@@ -222,7 +222,7 @@ function buildProgram(
     const names = Object.keys(metafile.inputs)
     const paths = new ModulePaths(folder, names, alias)
     const facts = bundleFactsOf(metafile.inputs, { folder, entry, isMain }, paths)
-    const located = paths.locateModules(completeGlobLookup(text))
+    const located = paths.locateModules(completeGlobLookup(text), isMain ? entry : undefined)
     const code = isMain ? withMainModule(located, names, entry) : located
     const moduleStarts = moduleStartsOf(code, names)
     const instrumented = instrument(code, JSON.stringify({ ...JSON.parse(map), moduleStarts }), facts)

@@ -15,7 +15,7 @@ let loaded: GuestCode | undefined
 
 function read(): GuestCode {
   if (isBuilt) return JSON.parse(readFileSync(new URL('guest.json', PARTS), 'utf8'))
-  return createRequire(PACKAGE)('./tools/guest.mjs').compileGuest(fileURLToPath(new URL('.', PACKAGE))).code
+  return createRequire(PACKAGE)('./tools/guest.mjs').compileGuest(fileURLToPath(new URL('.', PACKAGE)))
 }
 
 export function loadGuestCode(): GuestCode {

@@ -1,8 +1,8 @@
 /**
  * Adds a countdown to every loop and function of a bundle, through which the watchdog can end a step. The `timeout` of
  * `node:vm` needs no instrumentation, but starts a thread for each call, which takes longer than most steps.
- * Also shows the operands of asynchronous `yield*` to the detection of unhandled rejections, and each caught error to that
- * of programming errors.
+ * Also shows the operands of `for await` and of asynchronous `yield*` to the detection of unhandled rejections, and each
+ * caught error to that of programming errors.
  */
 import { hash } from 'node:crypto'
 import { decode, encode, type SourceMapMappings } from '@jridgewell/sourcemap-codec'
@@ -121,7 +121,10 @@ function addInstrumentation(original: string, sourceMap: string, facts: BundleFa
       insertions.push({ offset: node.start + 1, text: STRICT_BANNER, isOutsideDigest: true })
     if (isWrapped) insertions.push({ offset: node.start, text: isLoop ? `{${CHECK};` : `(${CHECK},` })
     else if (isBody) insertions.push({ offset: node.start + 1, text: `${CHECK};` })
-    const isDelegate = isInAsync && parent.type === 'YieldExpression' && parent.delegate
+    const isDelegate =
+      parent.type === 'ForOfStatement'
+        ? parent.await && parent.right === node
+        : isInAsync && parent.type === 'YieldExpression' && parent.delegate
     if (isDelegate) insertions.push({ offset: node.start, text: `${DELEGATE_GLOBAL}(` })
     if (node.type === 'CatchClause') insertions.push({ offset: node.start, text: OUTER_CATCH, isOutsideDigest: true })
     insertions.push(...redirectHiddenImport(node))

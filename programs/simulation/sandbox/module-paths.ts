@@ -4,11 +4,12 @@
  */
 import { existsSync } from 'node:fs'
 import { dirname, join, posix, relative, resolve, sep } from 'node:path'
-import { PROJECT_MOUNT } from '../guest/environment/boundary.js'
+import { IMPORT_META_GLOBAL, PROJECT_MOUNT } from '../guest/environment/boundary.js'
 import { type Aliases, fsAliasOf } from './aliases.js'
 
 /** The bundler writes these in place of a module's location, and may join them to other text. `locateModules` replaces them. */
 export const LOCATION_MARKERS = {
+  'import.meta': '__faultline_meta__',
   'import.meta.url': '"__faultline_url__"',
   'import.meta.filename': '"__faultline_filename__"',
   'import.meta.dirname': '"__faultline_dirname__"',
@@ -75,16 +76,18 @@ export class ModulePaths {
   }
 
   /** The bundler starts each module with a comment that names its file. Line numbers do not change. */
-  locateModules(code: string): string {
+  locateModules(code: string, mainFile: string | undefined): string {
     const known = new Set(this.files)
-    let path = FLAT_PATH
+    let [path, isMain] = [FLAT_PATH, false]
+    const url = () => escapeInLiteral(`file://${encodeURI(path).replace(/[#?]/g, encodeURIComponent)}`)
     const marked = code.replace(COMMONJS_MODULE, withModuleLocation)
     return marked.replace(
-      /^\/\/ (.+)$|__faultline_(url|filename|dirname)__/gm,
+      /^\/\/ (.+)$|__faultline_(meta|url|filename|dirname)__/gm,
       (text, file?: string, kind?: string) => {
-        if (kind === 'url') return escapeInLiteral(`file://${encodeURI(path).replace(/[#?]/g, encodeURIComponent)}`)
+        if (kind === 'meta') return `${IMPORT_META_GLOBAL}("${url()}",${isMain})`
+        if (kind === 'url') return url()
         if (kind !== undefined) return escapeInLiteral(kind === 'dirname' ? posix.dirname(path) : path)
-        if (known.has(file!)) path = this.pathOf(file!)
+        if (known.has(file!)) [path, isMain] = [this.pathOf(file!), file === mainFile]
         return text
       },
     )

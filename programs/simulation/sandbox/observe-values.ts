@@ -6,6 +6,12 @@ import { CAUGHT_GLOBAL } from '../guest/environment/boundary.js'
 /** Declares the observer for all scripts of a context. A `for…of` loop reports its position, which no variable holds. */
 export const OBSERVER_DECLARATION = `let __observe
   const __positions = function* (items) { let i = 0; for (const item of items) { __observe(i++); yield item } }
+  const __asyncPositions = (items) => {
+    const key = items[Symbol.asyncIterator] == null ? Symbol.iterator : Symbol.asyncIterator
+    const inner = items[key]()
+    let i = 0
+    return { [key]: () => ({ next: () => (__observe(i++), inner.next()), return: inner.return?.bind(inner) }) }
+  }
   ;(observe) => { __observe = observe }`
 
 /** For each type of node, the children whose values it reads. */
@@ -48,7 +54,8 @@ export function observeValues(code: string): string {
     const isLink = linkOf === 'new' || (linkOf === 'chain' && /^(Call|Member)Expression$/.test(node.type))
     const isObserved = !isLink && (CREATIONS.test(node.type) || isOperand(node, parent, key))
     const isIterated = parent.type === 'ForOfStatement' && key === 'right'
-    const wrapper = isIterated ? '__positions' : isObserved ? '__observe' : undefined
+    const positions = 'await' in parent && parent.await ? '__asyncPositions' : '__positions'
+    const wrapper = isIterated ? positions : isObserved ? '__observe' : undefined
     if (wrapper !== undefined) insertions.push([node.start, ` ${wrapper}((`])
     const childLinkOf = (childKey: string) => {
       if (node.type === 'ChainExpression') return 'chain'

@@ -33,7 +33,7 @@ const snapshots: Snapshot[] = []
 const snapshotOf = new Map<unknown, Snapshot>()
 
 /** Records `owner`, and the namespaces, constructors and prototypes that it leads to. */
-function track(owner: object | null, name: string): void {
+export function trackBuiltIn(owner: object | null, name: string): void {
   if (owner === null || snapshotOf.has(owner) || !isExtensible(owner)) return
   const descriptors = new Map(ownKeys(owner).map((key) => [key, getOwnPropertyDescriptor(owner, key)!]))
   const keysWhere = (test: (descriptor: PropertyDescriptor) => unknown) =>
@@ -56,9 +56,9 @@ function track(owner: object | null, name: string): void {
   for (const [key, { value }] of descriptors) {
     const isConstructor = typeof value === 'function' && hasOwn(value, 'prototype') && /^[A-Z]/.test(value.name)
     if (typeof value === 'object' || isConstructor || (typeof value === 'function' && owner === globalThis))
-      track(value, owner === globalThis ? String(key) : `${name}.${String(key)}`)
+      trackBuiltIn(value, owner === globalThis ? String(key) : `${name}.${String(key)}`)
   }
-  track(snapshot.prototype, `the prototype of ${name}`)
+  trackBuiltIn(snapshot.prototype, `the prototype of ${name}`)
 }
 
 /** Notes the definition, and keeps the property configurable so that it can be undone. */
@@ -81,7 +81,7 @@ export function snapshotBuiltIns(hidden: Readonly<Record<string, object>>): void
     for (const key of ownKeys(descriptors)) Object.defineProperty(owner, key, descriptors[key]!)
     return owner
   }
-  track(globalThis, 'globalThis')
+  trackBuiltIn(globalThis, 'globalThis')
   const instances = {
     ...hidden,
     'an array iterator': [].values(),
@@ -92,7 +92,8 @@ export function snapshotBuiltIns(hidden: Readonly<Record<string, object>>): void
     'an async function': async () => {},
     'an async generator function': async function* () {},
   }
-  for (const [name, instance] of Object.entries(instances)) track(getPrototypeOf(instance), `the prototype of ${name}`)
+  for (const [name, instance] of Object.entries(instances))
+    trackBuiltIn(getPrototypeOf(instance), `the prototype of ${name}`)
 }
 
 function isUnchanged(snapshot: Snapshot): boolean {
@@ -136,5 +137,16 @@ export function redoBuiltInChanges(changes: readonly BuiltInChange[]): void {
   for (const { owner, key, descriptor } of changes) {
     snapshotOf.get(owner)!.isRedefined = true
     write(owner, key, descriptor)
+  }
+}
+
+/** Runs `action` as if the running node had not changed any built-in. */
+export function withOriginalBuiltIns<T>(action: () => T): T {
+  const changes: BuiltInChange[] = []
+  undoBuiltInChanges(changes)
+  try {
+    return action()
+  } finally {
+    redoBuiltInChanges(changes)
   }
 }

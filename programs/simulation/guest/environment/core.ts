@@ -6,7 +6,16 @@ export { fillRandom, viewBytes } from './random.js'
 export { createRefusingStub, refuseApi, refuseNative, refuseUse } from './refusals.js'
 export { perNode, running } from './running.js'
 export { callingPackage, captureFrames, isCalledByUser } from './stack.js'
-export { addStandIns, copyData, lazyMember } from './stand-ins.js'
+export { addStandIn, addStandIns, completeClass, copyData, globalStandIn, lazyMember } from './stand-ins.js'
 export { STANDING_NOTES } from './standing-notes.js'
-export { afterMicrotasks, atEndOfStep, bindContext, expectFunction, nextTick, runInContext, runTask } from './tasks.js'
+export {
+  afterMicrotasks,
+  atEndOfStep,
+  bindContext,
+  enterStore,
+  expectFunction,
+  nextTick,
+  runInContext,
+  runTask,
+} from './tasks.js'
 export { finishInPool, TIMER_FUNCTIONS } from './timers.js'

@@ -13,10 +13,19 @@ function parse(input: unknown): number {
   return NativeDate.parse(ISO_LOCAL_TIME.test(text) ? `${text}Z` : `${text} UTC`)
 }
 
+/** The engine would parse the text of an object, such as an array of one string, in the machine's time zone. */
+function toPrimitive(value: unknown): unknown {
+  if (Object(value) !== value) return value
+  const { [Symbol.toPrimitive]: own } = value as Partial<Date>
+  // The method of dates applies the ordinary conversion to any object.
+  return own ? own.call(value, 'default') : NativeDate.prototype[Symbol.toPrimitive].call(value, 'number')
+}
+
 function timeOf(args: unknown[]): unknown {
   if (args.length === 0) return now()
   if (args.length > 1) return NativeDate.UTC(...(args as [number, number]))
-  return typeof args[0] === 'string' ? parse(args[0]) : args[0]
+  const value = args[0] instanceof NativeDate ? args[0] : toPrimitive(args[0])
+  return typeof value === 'string' ? parse(value) : value
 }
 
 const now = (): number => Math.floor(running.node.now())

@@ -21,12 +21,11 @@ function replaceAsyncWasm(wasm: WasmApi): void {
         return { module, instance: new wasm.Instance(module, imports) }
       }),
   })
-  refuseMembers(wasm, 'WebAssembly', ['compileStreaming', 'instantiateStreaming'])
+  refuseMembers(wasm, 'WebAssembly', ['compileStreaming', 'instantiateStreaming', 'promising'])
 }
 
-function refuseMembers(owner: object | undefined, path: string, names: readonly string[]): void {
-  for (const name of names)
-    if (owner !== undefined && name in owner) Reflect.set(owner, name, createRefusingStub(`${path}.${name}`))
+function refuseMembers(owner: object, path: string, names: readonly string[]): void {
+  for (const name of names) Reflect.set(owner, name, createRefusingStub(`${path}.${name}`))
 }
 
 export function replaceEngineApis(): void {
@@ -40,16 +39,21 @@ export function replaceEngineApis(): void {
       deref(): object {
         return this.#target
       }
+      get [Symbol.toStringTag](): string {
+        return 'WeakRef'
+      }
     },
     FinalizationRegistry: class FinalizationRegistry {
       register(): void {}
       unregister(): boolean {
         return false
       }
+      get [Symbol.toStringTag](): string {
+        return 'FinalizationRegistry'
+      }
     },
   })
-  const { WebAssembly: wasm, Temporal: temporal } = globalThis as { WebAssembly?: WasmApi; Temporal?: object }
+  const { WebAssembly: wasm } = globalThis as { WebAssembly?: WasmApi }
   if (wasm !== undefined) replaceAsyncWasm(wasm)
   refuseMembers(Atomics, 'Atomics', ['wait', 'waitAsync'])
-  refuseMembers(temporal, 'Temporal', ['Now'])
 }

@@ -48,9 +48,16 @@ export function installLocale(): void {
   })
   mapArguments(prototype, 'formatToParts', (date = Date.now()) => [date])
 
-  for (const name of ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'])
-    mapArguments(Date.prototype, name, (locales, options) => [withDefaultLocale(locales), withDefaultZone(options)])
   const localized = (locales: unknown, options: unknown) => [withDefaultLocale(locales), options]
+  const zoned = (locales: unknown, options: unknown) => localized(locales, withDefaultZone(options))
+  for (const name of ['toLocaleString', 'toLocaleDateString', 'toLocaleTimeString'])
+    mapArguments(Date.prototype, name, zoned)
+  for (const name of Object.getOwnPropertyNames(globalThis.Temporal ?? {})) {
+    const type = Reflect.get(Temporal, name)
+    // A `ZonedDateTime` has its own zone, and rejects another.
+    if (typeof type === 'function')
+      mapArguments(type.prototype, 'toLocaleString', type === Temporal.ZonedDateTime ? localized : zoned)
+  }
   mapArguments(Number.prototype, 'toLocaleString', localized)
   mapArguments(BigInt.prototype, 'toLocaleString', localized)
   mapArguments(String.prototype, 'toLocaleLowerCase', localized)

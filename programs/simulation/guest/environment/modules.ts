@@ -6,47 +6,13 @@ import type NodePath from 'node:path'
 import * as core from './core.js'
 import type * as PureModules from './library/pure-modules.js'
 import { exportsOfNative } from './native-package.js'
-import { createRefusingStub, refuseNative, refuseUnbundled, refuseUse } from './refusals.js'
+import { NodeSourceLoader, SOURCE_MODULES } from './node-source/loader.js'
+import { refuseNative, refuseUnbundled, refuseUse } from './refusals.js'
 import { running } from './running.js'
 import { captureFrames } from './stack.js'
 import { addStandIns, refuseOtherMembers } from './stand-ins.js'
 
 type Exports = Record<string, unknown>
-
-/** The globals that each part of the library exports. */
-const GLOBALS: Readonly<Record<string, readonly string[]>> = {
-  abort: ['AbortController', 'AbortSignal'],
-  buffer: ['Buffer', 'atob', 'btoa'],
-  'dom-exception': ['DOMException'],
-  'event-target': ['CustomEvent', 'Event', 'EventTarget'],
-  fetch: ['fetch'],
-  headers: ['Headers'],
-  'http-classes': ['Request', 'Response'],
-  metrics: ['PerformanceObserver'],
-  performance: ['performance'],
-  process: ['process'],
-  'structured-clone': ['structuredClone'],
-  text: ['TextDecoder', 'TextEncoder'],
-  url: ['URL', 'URLSearchParams'],
-  'web-crypto': ['crypto'],
-  'web-streams': [
-    'ByteLengthQueuingStrategy',
-    'CountQueuingStrategy',
-    'ReadableStream',
-    'TransformStream',
-    'WritableStream',
-  ],
-}
-
-const REFUSED_GLOBALS = [
-  ...['Blob', 'BroadcastChannel', 'CompressionStream', 'DecompressionStream', 'EventSource', 'File', 'FormData'],
-  ...['MessageChannel', 'MessagePort', 'TextDecoderStream', 'TextEncoderStream', 'WebSocket'],
-]
-
-const REFUSED_GLOBAL_CONSTANTS: Readonly<Record<string, object>> = {
-  EventSource: { CONNECTING: 0, OPEN: 1, CLOSED: 2 },
-  WebSocket: { CONNECTING: 0, OPEN: 1, CLOSING: 2, CLOSED: 3 },
-}
 
 /** For each simulated `node:` module, the part and the export that implement it. */
 const MODULES: Readonly<Record<string, readonly [part: string, name: string]>> = {
@@ -57,7 +23,6 @@ const MODULES: Readonly<Record<string, readonly [part: string, name: string]>> =
   crypto: ['crypto', 'cryptoModule'],
   diagnostics_channel: ['diagnostics-channel', 'diagnosticsChannelModule'],
   'dns/promises': ['dns', 'dnsPromisesModule'],
-  events: ['events', 'eventsModule'],
   fs: ['fs', 'fsModule'],
   'fs/promises': ['fs', 'fsPromisesModule'],
   http: ['http', 'httpModule'],
@@ -69,10 +34,7 @@ const MODULES: Readonly<Record<string, readonly [part: string, name: string]>> =
   perf_hooks: ['performance', 'perfHooksModule'],
   process: ['process', 'process'],
   querystring: ['querystring', 'querystringModule'],
-  stream: ['stream', 'streamModule'],
-  'stream/consumers': ['stream', 'streamConsumersModule'],
-  'stream/promises': ['stream', 'streamPromisesModule'],
-  'stream/web': ['web-streams', 'webStreamsModule'],
+  'stream/consumers': ['stream-consumers', 'streamConsumersModule'],
   string_decoder: ['string-decoder', 'stringDecoderModule'],
   timers: ['timers', 'timersModule'],
   'timers/promises': ['timers', 'timersPromisesModule'],
@@ -83,11 +45,13 @@ const MODULES: Readonly<Record<string, readonly [part: string, name: string]>> =
 }
 
 /** Loading these would change the host, print a warning or fail in a thread, so their members are unknown. */
-const UNINSPECTED = /^(_|(domain|inspector|repl|sea|sqlite|test|trace_events|wasi)\b)/
+const UNINSPECTED = /^(_|(domain|ffi|inspector|repl|sea|sqlite|test|trace_events|wasi)\b)/
 /** Modules whose part adds the stand-ins itself. */
 const COMPLETE = new Set(['fs/promises', 'process'])
 
-export function loadPart(name: string): unknown {
+export const nodeSource = new NodeSourceLoader({ loadPart, requireModule })
+
+export function loadPart(name: string): Exports {
   const id = `./${name}.js`
   const { scope, host } = running
   if (!scope.modules.has(id)) {
@@ -99,21 +63,22 @@ export function loadPart(name: string): unknown {
         Object.defineProperty(value, 'name', { value: key })
     scope.modules.set(id, module.exports)
   }
-  return scope.modules.get(id)
+  return scope.modules.get(id) as Exports
 }
 
-/** Besides its own parts, the library imports the packages that stand for Node's modules in a browser. */
+/** Besides its own parts, the library imports built-in modules and the internal modules of Node's source. */
 function requireFromPart(id: string): unknown {
   if (id === '../core.js') return core
-  if (id === 'abort-controller') return loadPart('abort')
-  return id.startsWith('./') ? loadPart(id.slice(2, -3)) : requireModule(id.replace(/\/$/, ''))
+  if (id.startsWith('node:internal/')) return nodeSource.load(id.slice('node:'.length))
+  return id.startsWith('./') ? loadPart(id.slice(2, -3)) : requireModule(id)
 }
 
 function createModule(name: string): unknown {
+  if (SOURCE_MODULES.test(name)) return nodeSource.load(name)
   if (name === 'sys') return requireModule('util')
   if (UNINSPECTED.test(name)) return refuseOtherMembers(name === 'domain' ? { active: null } : {}, name)
   const members = Object.hasOwn(MODULES, name)
-    ? ((loadPart(MODULES[name]![0]) as Exports)[MODULES[name]![1]] as object)
+    ? (loadPart(MODULES[name]![0])[MODULES[name]![1]] as object)
     : (loadPart('pure-modules') as typeof PureModules).pureMembersOf(name)
   if (name === 'module') Object.assign(members, { createRequire: () => requireModule })
   return COMPLETE.has(name) ? members : addStandIns(members, running.host.builtin(name) as object, name, name)
@@ -197,24 +162,3 @@ Object.defineProperty(requireModule, 'main', {
   },
 })
 Object.freeze(requireModule)
-
-function defineLazyGlobal(name: string, create: () => unknown): void {
-  const key = `globalThis.${name}`
-  Object.defineProperty(globalThis, name, {
-    configurable: true,
-    get() {
-      const { modules } = running.scope
-      return modules.get(key) ?? modules.set(key, create()).get(key)
-    },
-    set(value) {
-      Object.defineProperty(globalThis, name, { value, writable: true })
-    },
-  })
-}
-
-export function installLibraryGlobals(): void {
-  for (const [part, names] of Object.entries(GLOBALS))
-    for (const name of names) defineLazyGlobal(name, () => (loadPart(part) as Exports)[name])
-  for (const name of REFUSED_GLOBALS)
-    defineLazyGlobal(name, () => Object.assign(createRefusingStub(name), REFUSED_GLOBAL_CONSTANTS[name]))
-}

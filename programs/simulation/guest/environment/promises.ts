@@ -4,12 +4,13 @@
  * A promise is handled once `then` or `await` has been applied to it. A promise that settles before that gets a handler
  * of ours, which also keeps it out of Node's own list of rejections, where it would stay until the search yields.
  */
-import { DELEGATE_GLOBAL, type PromiseHookSet } from './boundary.js'
+import type { PromiseHookSet } from './boundary.js'
 import { type AsyncContext, running } from './running.js'
 import { captureFrames } from './stack.js'
 
 interface PromiseRecord {
   handlerCount: number
+  isResolved: boolean
   /** Whether the promise needs no handler of ours: it has one, or the program cannot see it. */
   isWatched: boolean
   /** For a promise that `await` created, the record of its parent. */
@@ -27,7 +28,13 @@ class ReturnsArgument {
 
 /** A private field is faster than a WeakMap and, unlike a symbol, invisible to the program. */
 class Tracked extends ReturnsArgument {
-  readonly #record: PromiseRecord = { handlerCount: 0, isWatched: false, parent: undefined, context: running.context }
+  readonly #record: PromiseRecord = {
+    handlerCount: 0,
+    isResolved: false,
+    isWatched: false,
+    parent: undefined,
+    context: running.context,
+  }
 
   static recordOf(promise: object): PromiseRecord {
     return (#record in promise ? promise : new Tracked(promise)).#record
@@ -38,9 +45,11 @@ const { recordOf } = Tracked
 const NativePromise = Promise
 const promisePrototype = Promise.prototype
 const nativeThen = promisePrototype.then
+const resolve = Promise.resolve.bind(Promise)
 let rejections: { record: PromiseRecord; reason: unknown }[] = []
 /** The operation that is creating a promise, if it is not `await`. */
 let creator: 'then' | 'watch' | undefined
+let isReadingHost = false
 
 function watch(promise: Promise<unknown>, record: PromiseRecord): void {
   record.isWatched = true
@@ -57,14 +66,29 @@ function watch(promise: Promise<unknown>, record: PromiseRecord): void {
 
 /** Node answers such an import with a promise of the host, which would never settle within the search. */
 function refuseHostPromise(): void {
+  if (isReadingHost) return
   const message = 'import() inside eval or new Function is not simulated: import the module by a literal name'
   running.host.refuse({ message, module: undefined, frames: captureFrames() })
 }
 
+/** Reads a member of the host. That may load a part of Node, whose promises are not the program's. */
+export function readHost<T>(read: () => T): T {
+  isReadingHost = true
+  try {
+    return read()
+  } finally {
+    isReadingHost = false
+  }
+}
+
+/** Node's source has a subclass of its own, whose prototype inherits nothing. */
+const isOfThisContext = (promise: object): boolean =>
+  promise instanceof NativePromise || Object.getPrototypeOf(Object.getPrototypeOf(promise)) === null
+
 /** V8 also calls the hooks for the promises of other contexts. A hook must not throw. */
 export const PROMISE_HOOKS: PromiseHookSet = {
   init(promise, parent) {
-    if (!(promise instanceof NativePromise)) return refuseHostPromise()
+    if (!isOfThisContext(promise)) return refuseHostPromise()
     const record = recordOf(promise)
     if (creator === 'watch') record.isWatched = true
     else if (parent !== undefined && creator === undefined) {
@@ -77,11 +101,12 @@ export const PROMISE_HOOKS: PromiseHookSet = {
     }
   },
   before(promise) {
-    if (promise instanceof NativePromise) running.context = recordOf(promise).context
+    if (isOfThisContext(promise)) running.context = recordOf(promise).context
   },
   settled(promise) {
-    if (!(promise instanceof NativePromise)) return
+    if (!isOfThisContext(promise)) return
     const record = recordOf(promise)
+    record.isResolved = true
     if (!record.isWatched && record.handlerCount === 0) watch(promise, record)
   },
 }
@@ -113,44 +138,25 @@ export function installPromiseTracking(): void {
     },
   }
   Object.assign(promisePrototype, patch)
-  Object.defineProperty(globalThis, DELEGATE_GLOBAL, { value: withHandledItems })
-  const fromAsync: unknown = Reflect.get(Array, 'fromAsync')
-  if (typeof fromAsync !== 'function') return
-  Object.assign(Array, {
-    fromAsync(items: unknown, ...rest: unknown[]) {
-      return fromAsync.call(this, withHandledItems(items), ...rest)
-    },
-  })
 }
 
+export const isPending = (promise: Promise<unknown>): boolean => !recordOf(promise).isResolved
+
+const ignore = (): void => {}
+
 /**
- * The engine awaits each item of a synchronous iterable that is iterated asynchronously, but calls no hook for that. The
- * returned iterable counts those handlers itself. Any other value is returned as it is.
+ * Prepares a value that a built-in is about to await without calling any hook. The built-in makes the same conversion to a
+ * promise, which then changes nothing, so the order of microtasks stays. Our reaction runs right before the built-in's,
+ * and so restores the async context for it.
  */
-function withHandledItems(source: unknown): unknown {
-  const iterable = source as Partial<Iterable<unknown> & AsyncIterable<unknown>> | null | undefined
-  if (typeof iterable?.[Symbol.iterator] !== 'function' || Symbol.asyncIterator in Object(iterable)) return source
-  const handling = (iterator: Iterator<unknown>, name: 'next' | 'return' | 'throw') =>
-    iterator[name] &&
-    ((...args: [unknown?]) => {
-      const result = iterator[name]!(...args)
-      if (Object(result) !== result) return result
-      const { done } = result
-      // The engine makes the same conversion, which then changes nothing, so the order of microtasks stays.
-      const value = NativePromise.resolve(result.value)
-      recordOf(value).handlerCount++
-      return { done, value }
-    })
-  return {
-    [Symbol.iterator]() {
-      const iterator = iterable[Symbol.iterator]!()
-      return {
-        next: handling(iterator, 'next'),
-        return: handling(iterator, 'return'),
-        throw: handling(iterator, 'throw'),
-      }
-    },
-  }
+export function awaitedByEngine(value: unknown): Promise<unknown> {
+  const promise = resolve(value)
+  recordOf(promise).handlerCount++
+  const outer = creator
+  creator = 'watch'
+  nativeThen.call(promise, ignore, ignore)
+  creator = outer
+  return promise
 }
 
 /** Ends a step. Returns the reasons of its rejections that still have no handler. */

@@ -17,7 +17,7 @@ export interface ModuleScope {
   changes: readonly BuiltInChange[]
 }
 
-/** The store of each `AsyncLocalStorage`. A context is replaced, never modified. */
+/** The store of each `AsyncLocalStorage`. */
 export type AsyncContext = ReadonlyMap<object, unknown> | undefined
 
 export const running = {

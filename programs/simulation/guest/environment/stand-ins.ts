@@ -3,6 +3,7 @@
  * when it is called, and any other value is refused when it is read. So no member has a wrong value, and a member that
  * Node does not have is `undefined`.
  */
+import { readHost } from './promises.js'
 import { createRefusingStub, refuseApi } from './refusals.js'
 import { running } from './running.js'
 
@@ -12,8 +13,11 @@ const CONSTANT = /^([A-Z][A-Z\d_]*|k[A-Z]\w*|constants|codes)$/
 const PROBED = new Set(['__esModule', 'then', 'default', 'toJSON'])
 
 // The program may replace these.
-const { defineProperty, getOwnPropertyDescriptor, getPrototypeOf } = Reflect
-const { getOwnPropertyNames } = Object
+const { defineProperty, getOwnPropertyDescriptor, getPrototypeOf, ownKeys } = Reflect
+const { hasOwn } = Object
+
+type Key = string | symbol
+type Class = { readonly prototype: object }
 
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
 
@@ -24,28 +28,29 @@ export function copyData<T>(value: T): T {
   return (getPrototypeOf(value) === null ? Object.setPrototypeOf(copy, null) : copy) as T
 }
 
-function standInFor(owner: object, key: string, path: string, module: string | undefined): unknown {
+/** The language's own symbols, such as `Symbol.dispose`. The other symbols of the host are private to Node. */
+const isWellKnown = (key: symbol): boolean =>
+  Reflect.get(Symbol, String(key.description).replace('Symbol.', '')) === key
+
+function standInFor(owner: object, key: Key, path: string, module: string | undefined): unknown {
   const refuse = () => refuseApi(path, module)
   let value: unknown
   try {
-    value = Reflect.get(owner, key)
+    value = readHost(() => Reflect.get(owner, key))
   } catch {
     return refuse()
   }
-  if (typeof value === 'function') {
-    const stub = createRefusingStub(path, module)
-    if (isObject(value.prototype)) addStandIns(stub.prototype, value.prototype, `${path}.prototype`, module)
-    return addStandIns(stub, value, path, module)
-  }
+  if (typeof value === 'function') return completeClass(createRefusingStub(path, module), value, path, module)
+  if (key === Symbol.toStringTag) return value
   // The accessors of a prototype describe an instance.
   const isPrototype = getOwnPropertyDescriptor(owner, 'constructor') !== undefined
   if (isPrototype && getOwnPropertyDescriptor(owner, key)!.get !== undefined) return refuse()
-  if (value === undefined || typeof value === 'symbol' || CONSTANT.test(key)) return copyData(value)
+  if (value === undefined || typeof value === 'symbol' || CONSTANT.test(String(key))) return copyData(value)
   return isObject(value) && !(Symbol.iterator in value) ? addStandIns({}, value, path, module) : refuse()
 }
 
 /** Creates its value on the first read by each node. */
-export function lazyMember(key: string, path: string, enumerable: boolean, create: () => unknown): PropertyDescriptor {
+export function lazyMember(key: Key, path: string, enumerable: boolean, create: () => unknown): PropertyDescriptor {
   const id = `member ${path}`
   return {
     configurable: true,
@@ -55,24 +60,28 @@ export function lazyMember(key: string, path: string, enumerable: boolean, creat
       return modules.get(id) ?? modules.set(id, create()).get(id)
     },
     set(this: object, value: unknown) {
-      defineProperty(this, key, { value, writable: true, enumerable, configurable: true })
+      const isInherited = !hasOwn(this, key)
+      defineProperty(this, key, { value, writable: true, enumerable: enumerable || isInherited, configurable: true })
     },
   }
 }
 
 /** The descriptors hold no state, so all nodes share them. */
-const membersByPath = new Map<string, ReadonlyMap<string, PropertyDescriptor>>()
+const membersByPath = new Map<string, ReadonlyMap<Key, PropertyDescriptor>>()
 
 function membersOf(original: object, path: string, module: string | undefined) {
-  const members = new Map<string, PropertyDescriptor>()
+  const members = new Map<Key, PropertyDescriptor>()
   const isBuiltInPrototype = (owner: object) =>
     owner !== original && (getPrototypeOf(owner) === null || getOwnPropertyDescriptor(owner, 'bind') !== undefined)
   for (let at: object | null = original; at !== null && !isBuiltInPrototype(at); at = getPrototypeOf(at)) {
     const owner = at
-    for (const key of getOwnPropertyNames(owner)) {
-      if (members.has(key)) continue
-      const isEnumerable = owner === original && getOwnPropertyDescriptor(owner, key)!.enumerable!
-      const name = `${path}.${key}`
+    for (const key of ownKeys(owner)) {
+      if (members.has(key) || (typeof key === 'symbol' && !isWellKnown(key))) continue
+      const { enumerable, get } = getOwnPropertyDescriptor(owner, key)!
+      // Packages peek at private state, such as the `_handle` of a socket, and manage without it.
+      if (get !== undefined && String(key).startsWith('_')) continue
+      const isEnumerable = owner === original && enumerable!
+      const name = typeof key === 'symbol' ? `${path}[${key.description}]` : `${path}.${key}`
       members.set(
         key,
         lazyMember(key, name, isEnumerable, () => standInFor(owner, key, name, module)),
@@ -87,6 +96,50 @@ export function addStandIns<T extends object>(target: T, original: object, path:
   if (!membersByPath.has(path)) membersByPath.set(path, membersOf(original, path, module))
   for (const [key, member] of membersByPath.get(path)!) if (!(key in target)) defineProperty(target, key, member)
   return target
+}
+
+/** Adds one stand-in. It is not enumerable, so that `target` can be copied or logged. */
+export function addStandIn(target: object, original: object, key: string, path: string): void {
+  defineProperty(
+    target,
+    key,
+    lazyMember(key, path, false, () => standInFor(original, key, path, undefined)),
+  )
+}
+
+/** Adds stand-ins for the static and instance members of `original` that a simulated class lacks. */
+export function completeClass<T extends Class>(simulated: T, original: Class, path: string, module?: string): T {
+  if (isObject(original.prototype)) addStandIns(simulated.prototype, original.prototype, `${path}.prototype`, module)
+  return addStandIns(simulated, original, path, module)
+}
+
+/** Gives `target` the stand-ins that `complete` adds, but only when the program asks for a member that it lacks. */
+function completeOnDemand(target: object, complete: (standIns: object) => void): void {
+  const standIns: object = Object.create(getPrototypeOf(target))
+  let isComplete = false
+  function having(key: Key): object {
+    if (!isComplete && !(key in standIns) && !PROBED.has(key as string)) {
+      isComplete = true
+      complete(standIns)
+    }
+    return standIns
+  }
+  const get = (_: object, key: Key, self: unknown) => Reflect.get(having(key), key, self)
+  Object.setPrototypeOf(target, new Proxy(standIns, { get, has: (_, key) => key in having(key) }))
+}
+
+/**
+ * The running node's stand-in for a global class of Node. Packages test for such classes while they load, and Node
+ * needs tens of milliseconds to load some of them, so the host's class is read as late as possible.
+ */
+export function globalStandIn(name: string): Class {
+  return running.scope.modules.getOrInsertComputed(`stand-in ${name}`, () => {
+    const stub = createRefusingStub(name)
+    const original = () => readHost(() => running.host.global(name) as Class)
+    completeOnDemand(stub, (standIns) => addStandIns(standIns, original(), name))
+    completeOnDemand(stub.prototype, (standIns) => addStandIns(standIns, original().prototype, `${name}.prototype`))
+    return stub
+  }) as Class
 }
 
 /**

@@ -23,6 +23,11 @@ export function runInContext<T>(context: AsyncContext, action: () => T): T {
   }
 }
 
+/** As `AsyncLocalStorage.enterWith`, whose `disable` calls the method of that name on the current context. */
+export function enterStore(key: object, store: unknown): void {
+  running.context = Object.assign(new Map(running.context).set(key, store), { disable: Map.prototype.delete })
+}
+
 export function bindContext<Args extends unknown[]>(callback: (...args: Args) => void): (...args: Args) => void {
   const { context } = running
   return (...args) => runInContext(context, () => callback(...args))

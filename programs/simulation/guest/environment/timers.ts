@@ -49,6 +49,10 @@ export class Timeout {
     return this
   }
 
+  [Symbol.dispose](): void {
+    this.close()
+  }
+
   [Symbol.toPrimitive](): number {
     timersByNumber().set(this.#number, this)
     return this.#number

@@ -60,7 +60,7 @@ async function outcomeOf(subject: unknown): Promise<() => void> {
 
 const COMPARISONS = ['equal', 'notEqual', 'deepEqual', 'notDeepEqual']
 const STRICT_COMPARISONS = ['strictEqual', 'notStrictEqual', 'deepStrictEqual', 'notDeepStrictEqual']
-const OTHER_CHECKS = ['doesNotMatch', 'doesNotThrow', 'fail', 'ifError', 'match']
+const OTHER_CHECKS = ['doesNotMatch', 'doesNotThrow', 'fail', 'ifError', 'match', 'partialDeepStrictEqual']
 
 const members = {
   ...Object.fromEntries([...COMPARISONS, ...STRICT_COMPARISONS, ...OTHER_CHECKS].map((name) => [name, wrap(name)])),

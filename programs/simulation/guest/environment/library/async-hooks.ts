@@ -1,7 +1,11 @@
 /** `AsyncLocalStorage` and `AsyncResource`. Promises, timers and ticks carry the context. */
-import { runInContext, running } from '../core.js'
+import type * as NodeAsyncHooks from 'node:async_hooks'
+import { completeClass, lazyMember, runInContext, running } from '../core.js'
+import { hostModule } from './bridge.js'
 
 type AnyFunction = (this: unknown, ...args: unknown[]) => unknown
+
+const host = hostModule<typeof NodeAsyncHooks>('async_hooks')
 
 class AsyncResource {
   readonly #context = running.context
@@ -26,37 +30,17 @@ class AsyncResource {
   }
 }
 
-class AsyncLocalStorage {
-  /** The key of this storage in a context. `disable` replaces it, which drops the store from every context. */
-  #key = {}
+completeClass(AsyncResource, host.AsyncResource, 'async_hooks.AsyncResource', 'async_hooks')
 
-  static bind(callback: AnyFunction): AnyFunction {
-    return AsyncResource.bind(callback)
-  }
-
-  static snapshot(): AnyFunction {
-    return AsyncResource.bind((callback, ...args) => (callback as AnyFunction)(...args))
-  }
-
-  getStore(): unknown {
-    return running.context?.get(this.#key)
-  }
-
-  run(store: unknown, callback: (...args: unknown[]) => unknown, ...args: unknown[]): unknown {
-    return runInContext(new Map(running.context).set(this.#key, store), () => callback(...args))
-  }
-
-  exit(callback: (...args: unknown[]) => unknown, ...args: unknown[]): unknown {
-    return this.run(undefined, callback, ...args)
-  }
-
-  enterWith(store: unknown): void {
-    running.context = new Map(running.context).set(this.#key, store)
-  }
-
-  disable(): void {
-    this.#key = {}
-  }
+function loadStorage(): unknown {
+  // Node's code ignores contexts until this is read.
+  void require('node:internal/async_context_frame').enabled
+  return require('node:internal/async_local_storage/async_context_frame')
 }
 
-export const asyncHooksModule = { AsyncLocalStorage, AsyncResource }
+// Node's source of the storage imports this module.
+export const asyncHooksModule = Object.defineProperty(
+  { AsyncResource },
+  'AsyncLocalStorage',
+  lazyMember('AsyncLocalStorage', 'async_hooks.AsyncLocalStorage', true, loadStorage),
+)

@@ -1,10 +1,13 @@
 /** The body of a request or response. It becomes a stream only if the program asks for one, which is much slower. */
 import { refuseUse } from '../core.js'
-import { DOMException } from './dom-exception.js'
+import { createDomException } from './dom-exception.js'
 import { readsOf } from './http-wire.js'
 import { TextDecoder, TextEncoder } from './text.js'
 
 type Content = Uint8Array | ReadableStream<Uint8Array>
+
+/** What `stream.isDisturbed` reads. */
+const IS_DISTURBED = Symbol.for('nodejs.stream.disturbed')
 
 const tagOf = (value: unknown): unknown => (value as { [Symbol.toStringTag]?: string })[Symbol.toStringTag]
 
@@ -65,8 +68,7 @@ export class BodyContent {
   }
 
   get isUsed(): boolean {
-    // The polyfill has no public way to tell whether a stream has been read.
-    return this.#isRead || Reflect.get(this.#content, '_disturbed') === true
+    return this.#isRead || Reflect.get(this.#content, IS_DISTURBED) === true
   }
 
   get stream(): ReadableStream<Uint8Array> {
@@ -112,7 +114,7 @@ export class BodyContent {
 
   take(): Content {
     this.#expectUsable()
-    if (this.#isAborted) throw new DOMException('The operation was aborted.', 'AbortError')
+    if (this.#isAborted) throw createDomException('The operation was aborted.', 'AbortError')
     this.#isRead = true
     return this.#content
   }
@@ -149,6 +151,11 @@ export class BodyOwner {
 
   async text(): Promise<string> {
     return new TextDecoder().decode(await this.bytes())
+  }
+
+  textStream(): ReadableStream<string> {
+    const content = new BodyContent(this[CONTENT]?.take() ?? new Uint8Array())
+    return content.stream.pipeThrough(new TextDecoderStream() as never)
   }
 
   async json(): Promise<unknown> {

@@ -2,10 +2,9 @@
  * Calls pure, synchronous functions of Node itself, so that they behave exactly as outside the sandbox. Their results
  * and errors become objects of this context.
  */
-import { addStandIns, markConstructed, running } from '../core.js'
+import { markConstructed, running } from '../core.js'
 
 type AnyFunction = (this: unknown, ...args: unknown[]) => unknown
-type Class = { readonly prototype: object }
 
 export const hostModule = <T = Record<string, unknown>>(name: string): T => running.host.builtin(name) as T
 
@@ -51,12 +50,6 @@ export function tryHost<T>(action: () => T): T {
 }
 
 export const callHost = <T>(action: () => T): T => adopt(tryHost(action))
-
-/** Adds stand-ins for the static and instance members of `original` that a simulated class lacks. */
-export function completeClass<T extends Class>(simulated: T, original: Class, path: string, module: string): T {
-  addStandIns(simulated.prototype, original.prototype, `${path}.prototype`, module)
-  return addStandIns(simulated, original, path, module)
-}
 
 /** Wraps those of the named functions that this version of Node has. */
 export function bridgeFunctions<T extends object, Name extends keyof T>(

@@ -1,6 +1,6 @@
 /** Classes of Node whose instances are deterministic and need no machine, such as ciphers. */
-import { running } from '../core.js'
-import { callHost, completeClass, tryHost } from './bridge.js'
+import { completeClass, running } from '../core.js'
+import { callHost, tryHost } from './bridge.js'
 
 type HostClass = { readonly prototype: object; readonly name: string }
 type Members = Record<string, unknown>

@@ -10,6 +10,14 @@ class Bytes extends Uint8Array {
     return this.subarray(start, end) as Bytes
   }
 
+  get parent(): ArrayBuffer {
+    return this.buffer
+  }
+
+  get offset(): number {
+    return this.byteOffset
+  }
+
   override subarray(start?: number, end?: number): Bytes {
     const view = new Uint8Array(this.buffer, this.byteOffset, this.length).subarray(start, end)
     return new Bytes(view.buffer, view.byteOffset, view.length)

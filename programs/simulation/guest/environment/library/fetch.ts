@@ -1,4 +1,4 @@
-/** `fetch` between nodes. Source: the version of undici in Node 20. */
+/** `fetch` between nodes. Source: undici, the implementation in Node. */
 import { atEndOfStep, refuseUse, running } from '../core.js'
 import { type HeaderLines, type HttpRequestData, type HttpResponseData, valuesOfHeader } from '../http-message.js'
 import type { AbortSignal } from './abort.js'

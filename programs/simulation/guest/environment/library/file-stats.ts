@@ -56,15 +56,17 @@ export class Stats extends TypedEntry {
   }
 }
 
-export class Dirent extends TypedEntry {
-  readonly path: string
+for (const time of TIMES)
+  Object.defineProperty(Stats.prototype, `${time}Instant`, {
+    get: () => Temporal.Instant.fromEpochMilliseconds(EPOCH_MS),
+  })
 
+export class Dirent extends TypedEntry {
   constructor(
     kind: FileEntry['kind'],
     readonly name: string | Uint8Array,
     readonly parentPath: string,
   ) {
     super(kind)
-    this.path = parentPath
   }
 }

@@ -89,7 +89,7 @@ function watch(path: unknown): object {
   if (LOG_NAME.test(text)) refuseApi('fs.watch', 'fs')
   if (entry.kind === 'missing') throwFileError('ENOENT', 'watch', text)
   running.host.noteAssumption('watched files never change')
-  const watcher = new (require('./events.js').eventsModule)()
+  const watcher = new (require('node:events'))()
   let isOpen = true
   return Object.assign(watcher, {
     ref: () => watcher,

@@ -1,5 +1,5 @@
 /** `Request` and `Response`. Their fields are private, as in Node, so that spreading one copies nothing. */
-import { callingPackage, isCalledByUser, runInContext, running } from '../core.js'
+import { callingPackage, enterStore, isCalledByUser, runInContext, running } from '../core.js'
 import type { HttpRequestLine } from '../http-message.js'
 import { AbortController, AbortSignal } from './abort.js'
 import { BodyContent, BodyOwner, CONTENT } from './body.js'
@@ -141,7 +141,7 @@ export class Request extends BodyOwner {
     if (given?.isStream && duplex === undefined)
       throw new TypeError('RequestInit: duplex option is required when sending a body.')
     setContent(this, given ?? base?.[CONTENT]?.transfer() ?? null)
-    running.context = new Map(running.context).set(LATEST_REQUEST, { method: this.#method, url: this.#url })
+    enterStore(LATEST_REQUEST, { method: this.#method, url: this.#url })
   }
 
   get url(): string {
@@ -160,6 +160,18 @@ export class Request extends BodyOwner {
     const read = Object.getOwnPropertyDescriptor(Request.prototype, 'signal')!.get!
     if (this[SIGNAL_OBSERVER] !== undefined && isCalledByUser(read)) this[SIGNAL_OBSERVER]()
     return this.#signal
+  }
+
+  get isHistoryNavigation(): boolean {
+    return false
+  }
+
+  get isReloadNavigation(): boolean {
+    return false
+  }
+
+  get attribute(): undefined {
+    return undefined
   }
 
   get duplex(): string {

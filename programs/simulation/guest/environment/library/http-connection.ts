@@ -89,6 +89,7 @@ export class HttpConnection {
     this.#connect(request, req, res)
     if (exchange.isFromNode)
       for (const emitter of [req, res, socket]) onUserListener(emitter, ['close', 'aborted'], () => exchange.watch())
+    this.#addSignal(req, res)
     res.assignSocket(socket)
     afterMicrotasks(() => {
       receiveBody(req, body, true)
@@ -103,6 +104,24 @@ export class HttpConnection {
       res.writeContinue()
       server.emit('request', req, res)
     } else if (!server.emit('checkExpectation', req, res)) res.writeHead(417).end()
+  }
+
+  /** `req.signal` aborts if the connection closes before the response has finished. */
+  #addSignal(req: HttpIncoming, res: HttpResponse): void {
+    let signal: AbortSignal | undefined
+    const create = (): AbortSignal => {
+      const controller: AbortController = new (require('./abort.js').AbortController)()
+      const abort = () => res.writableFinished || controller.abort()
+      if (this.exchange.isFromNode) this.exchange.watch()
+      if (this.socket.destroyed) abort()
+      else this.socket.once('close', abort)
+      return controller.signal
+    }
+    const get = () => {
+      signal ??= create()
+      return signal
+    }
+    Object.defineProperty(req, 'signal', { get, configurable: true })
   }
 
   #connect(request: HttpRequestData, req: HttpIncoming, res: HttpResponse): void {

@@ -1,8 +1,9 @@
 /** `http.IncomingMessage`, and the socket of one HTTP exchange. Messages bypass the socket, which carries no bytes. */
 import type { EventEmitter } from 'node:events'
 import type { Readable as NodeReadable } from 'node:stream'
-import { afterMicrotasks, isCalledByUser, refuseUse } from '../core.js'
+import { afterMicrotasks, completeClass, isCalledByUser, refuseUse } from '../core.js'
 import type { HeaderLines } from '../http-message.js'
+import { hostModule } from './bridge.js'
 import { readsOf } from './http-wire.js'
 import { Socket } from './socket.js'
 import { streamModule } from './stream.js'
@@ -33,7 +34,8 @@ export function callableClass<T extends object, Args extends unknown[]>(
   }
   Class.prototype = Object.assign(methods.prototype, { constructor: Class })
   Object.setPrototypeOf(Class, Object.getPrototypeOf(methods.prototype).constructor)
-  return Object.defineProperty(Class, 'name', { value: name }) as never
+  Object.defineProperty(Class, 'name', { value: name })
+  return completeClass(Class, hostModule('http')[name] as typeof Object, `http.${name}`, 'http') as never
 }
 
 /** Calls `action` whenever the user's own code adds a listener for one of `events`. Packages add them to every message. */

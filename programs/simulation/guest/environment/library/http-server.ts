@@ -2,7 +2,6 @@
 import type { EventEmitter as NodeEmitter } from 'node:events'
 import { nextTick, refuseUse, running } from '../core.js'
 import type { HttpAcceptor } from '../port.js'
-import { eventsModule } from './events.js'
 import { type ConnectionOptions, HttpConnection } from './http-connection.js'
 import { callableClass, codedError, ExchangeSocket } from './http-incoming.js'
 import type { Socket } from './socket.js'
@@ -17,7 +16,7 @@ interface ListenOptions {
   readonly signal?: AbortSignal
 }
 
-const Emitter = eventsModule as unknown as typeof NodeEmitter
+const Emitter: typeof NodeEmitter = require('node:events')
 const CLIENT_PORT = 49_152
 const PORT_MAX = 65_535
 const TIMEOUT_DEFAULTS = { timeout: 0, keepAliveTimeout: 5_000, headersTimeout: 60_000, requestTimeout: 300_000 }
@@ -105,6 +104,10 @@ class ServerMethods extends Emitter {
     Object.assign(state, { address: null, isClosing: true })
     closeIfDrained(this)
     return this
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await new Promise<void>((resolve, reject) => this.close((error) => (error ? reject(error) : resolve())))
   }
 
   closeAllConnections(): void {

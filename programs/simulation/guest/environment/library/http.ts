@@ -1,6 +1,6 @@
 /** `node:http` and `node:https`. Their classes load on first use, because they need streams. */
-import { copyData, lazyMember, running, STANDING_NOTES } from '../core.js'
-import { bridgeFunctions, completeClass, hostModule } from './bridge.js'
+import { completeClass, copyData, lazyMember, running, STANDING_NOTES } from '../core.js'
+import { bridgeFunctions, hostModule } from './bridge.js'
 import type * as Client from './http-client.js'
 import type * as Server from './http-server.js'
 
@@ -47,7 +47,8 @@ function moduleOf(name: ModuleName, lazy: Readonly<Record<string, () => unknown>
     Agent: () => agentClass(name),
     globalAgent: () =>
       new (members.Agent as ReturnType<typeof agentClass>)({ keepAlive: true, scheduling: 'lifo', timeout: 5_000 }),
-    Server: () => server().SERVER_CLASSES[name],
+    Server: () =>
+      completeClass(server().SERVER_CLASSES[name], hostModule(name).Server as typeof Object, `${name}.Server`, name),
     ...lazy,
   }
   for (const [key, create] of Object.entries(all))

@@ -16,6 +16,7 @@ const zeros = (names: readonly string[]) => Object.fromEntries(names.map((name) 
 
 export const processMetrics = {
   cpuUsage: constant(() => ({ user: 0, system: 0 })),
+  threadCpuUsage: constant(() => ({ user: 0, system: 0 })),
   memoryUsage: Object.assign(
     constant(() => ({ rss: 64 * MB, heapTotal: 32 * MB, heapUsed: 16 * MB, external: 0, arrayBuffers: 0 })),
     { rss: constant(() => 64 * MB) },
@@ -65,12 +66,20 @@ export const monitorEventLoopDelay = constant(() => ({
   enable: () => true,
   disable: () => true,
   reset(): void {},
+  [Symbol.dispose](): void {},
 }))
 
 /** Never has an entry. */
 export class PerformanceObserver {
   static readonly supportedEntryTypes = []
-  readonly observe = constant(() => undefined)
+
+  get [Symbol.toStringTag](): string {
+    return 'PerformanceObserver'
+  }
+
+  observe(): void {
+    running.host.noteAssumption(STANDING_NOTES.metrics)
+  }
 
   disconnect(): void {}
 

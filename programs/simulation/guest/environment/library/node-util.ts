@@ -1,6 +1,6 @@
 /** `node:util`. Formatting, comparison and type tests are Node's own. */
 import type * as NodeUtil from 'node:util'
-import { expectFunction, nextTick, TIMER_FUNCTIONS } from '../core.js'
+import { expectFunction, lazyMember, nextTick, TIMER_FUNCTIONS } from '../core.js'
 import { bridgeFunctions, callHost, hostModule } from './bridge.js'
 import { TextDecoder, TextEncoder } from './text.js'
 import { timersPromisesModule } from './timers.js'
@@ -36,9 +36,11 @@ function callbackify(original: (...args: unknown[]) => Promise<unknown>): AnyFun
 }
 
 const functions = bridgeFunctions(host, [
+  'diff',
   'format',
   'formatWithOptions',
   'getSystemErrorMap',
+  'getSystemErrorMessage',
   'getSystemErrorName',
   'inherits',
   'inspect',
@@ -49,13 +51,6 @@ const functions = bridgeFunctions(host, [
 ])
 Object.assign(functions.inspect, { custom: host.inspect.custom, defaultOptions: {} })
 
-/** Node 23 removed most of these. */
-const LEGACY_TYPES =
-  'Boolean Date Error Function Null NullOrUndefined Number Object Primitive RegExp String Symbol Undefined'
-const legacyTests = bridgeFunctions(
-  hostModule('util'),
-  LEGACY_TYPES.split(' ').map((type) => `is${type}`),
-)
 const debuglog = () => Object.assign(() => {}, { enabled: false })
 
 export const utilTypesModule = bridgeFunctions(host.types, Object.keys(host.types) as (keyof typeof host.types)[])
@@ -68,12 +63,23 @@ export const utilModule = {
   promisify: Object.assign(promisify, { custom: CUSTOM }),
   callbackify,
   deprecate: (original: AnyFunction) => original,
-  ...legacyTests,
   debuglog,
   debug: debuglog,
   _extend: Object.assign,
-  isBuffer: (value: unknown) => Buffer.isBuffer(value),
   parseArgs: (config?: object) => callHost(() => host.parseArgs({ args: [], ...config })),
   styleText: (_: unknown, text: string) => text,
   isArray: Array.isArray,
 }
+
+const IN_NODE_SOURCE = {
+  aborted: 'node:internal/abort_controller',
+  MIMEParams: 'node:internal/mime',
+  MIMEType: 'node:internal/mime',
+}
+
+for (const [name, id] of Object.entries(IN_NODE_SOURCE))
+  Object.defineProperty(
+    utilModule,
+    name,
+    lazyMember(name, `util.${name}`, true, () => require(id)[name]),
+  )

@@ -1,10 +1,22 @@
 /** A `process` that is the same on every machine. */
 import type * as NodeModule from 'node:module'
 import type * as NodeStream from 'node:stream'
-import { addStandIns, createRefusingStub, lazyMember, nextTick, perNode, refuseApi, running } from '../core.js'
+import {
+  addStandIn,
+  addStandIns,
+  copyData,
+  createRefusingStub,
+  lazyMember,
+  nextTick,
+  perNode,
+  refuseApi,
+  running,
+} from '../core.js'
 import { hostModule } from './bridge.js'
 import { processMetrics } from './metrics.js'
 import { ENV_PROPERTY } from './variables.js'
+
+const host = hostModule<NodeJS.Process>('process')
 
 const USER_ID = 1000
 const pid = perNode(() => 2 + (running.node.randomUint32() % 32_000))
@@ -15,26 +27,21 @@ function hrtime([seconds, nanoseconds]: [number, number] = [0, 0]): [number, num
 }
 hrtime.bigint = (): bigint => BigInt(Math.round(running.node.uptime() * 1e6))
 
-/** No signal or other process event ever occurs, so listeners are dropped. */
-function ignoreListener<T>(this: T): T {
+const EMITTER_METHODS = `addListener emit eventNames getMaxListeners listenerCount listeners off on once prependListener
+  prependOnceListener rawListeners removeAllListeners removeListener setMaxListeners`
+
+/** Only the program emits events here. Most programs never listen, and so need not load `node:events`. */
+const LISTENER_METHODS = Object.fromEntries(
+  EMITTER_METHODS.split(/\s+/).map((name) => [
+    name,
+    function (this: object | undefined, ...args: unknown[]): unknown {
+      return Reflect.apply(require('node:events').prototype[name], this ?? process, args)
+    },
+  ]),
+)
+
+function returnThis<T>(this: T): T {
   return this
-}
-const LISTENER_METHODS = {
-  on: ignoreListener,
-  once: ignoreListener,
-  off: ignoreListener,
-  addListener: ignoreListener,
-  prependListener: ignoreListener,
-  prependOnceListener: ignoreListener,
-  removeListener: ignoreListener,
-  removeAllListeners: ignoreListener,
-  setMaxListeners: ignoreListener,
-  getMaxListeners: () => 10,
-  eventNames: () => [],
-  rawListeners: () => [],
-  listeners: () => [],
-  listenerCount: () => 0,
-  emit: () => false,
 }
 
 function write(...args: unknown[]): boolean {
@@ -58,7 +65,7 @@ function discardingStream(name: string, fd: number): object {
     writableCorked: 0,
     writableEnded: false,
     writableFinished: false,
-    writableHighWaterMark: 16_384,
+    writableHighWaterMark: 65_536,
     writableLength: 0,
     writableNeedDrain: false,
     writableObjectMode: false,
@@ -69,24 +76,15 @@ function discardingStream(name: string, fd: number): object {
     },
     cork(): void {},
     uncork(): void {},
-    destroy: ignoreListener,
-    setDefaultEncoding: ignoreListener,
+    destroy: returnThis,
+    setDefaultEncoding: returnThis,
   }
   return addStandIns(stream, hostModule<typeof NodeStream>('stream').Writable.prototype, `process.${name}`)
 }
 
-/** The components are those of a release of Node 20. */
-// biome-ignore format: a table
-const VERSIONS = {
-  node: '20.19.0', acorn: '8.16.0', ada: '2.9.2', ares: '1.34.6', brotli: '1.1.0', cjs_module_lexer: '2.2.0', cldr: '48.0',
-  icu: '78.2', llhttp: '9.3.1', modules: '115', napi: '9', nghttp2: '1.61.0', openssl: '3.0.19', simdutf: '6.4.2', tz: '2025c',
-  undici: '6.24.1', unicode: '17.0', uv: '1.46.0', uvwasi: '0.0.23', v8: '11.3.244.8-node.38', zlib: '1.3.1-e00f703',
-}
-const DOWNLOADS = 'https://nodejs.org/download/release/v20.19.0/node-v20.19.0'
-
 /** The options with which Node was built describe the host. */
 function buildConfig(): object {
-  const { target_defaults, variables } = hostModule<NodeJS.Process>('process').config
+  const { target_defaults, variables } = host.config
   return {
     target_defaults: addStandIns({}, target_defaults, 'process.config.target_defaults'),
     variables: addStandIns({}, variables, 'process.config.variables'),
@@ -100,6 +98,11 @@ function binding(name: string): unknown {
   // Such a call is a probe, with a fallback for the versions of Node that lack the binding.
   running.host.noteAssumption(`the program asks for process.binding('${name}'), which counts as absent`)
   throw new Error(`No such module: ${name}`)
+}
+
+function changeReference(target: unknown, method: 'ref' | 'unref'): void {
+  const change: unknown = Object(target)[Symbol.for(`nodejs.${method}`)] ?? Object(target)[method]
+  if (typeof change === 'function') change.call(target)
 }
 
 export const process = {
@@ -116,25 +119,14 @@ export const process = {
   ppid: 1,
   domain: null,
   sourceMapsEnabled: false,
-  features: {
-    inspector: false,
-    debug: false,
-    uv: true,
-    ipv6: true,
-    tls: true,
-    tls_alpn: true,
-    tls_sni: true,
-    tls_ocsp: true,
-    cached_builtins: true,
-    require_module: true,
-    typescript: false,
-  },
+  features: { ...copyData(host.features), inspector: false, typescript: false },
   title: 'node',
   platform: 'linux',
   arch: 'x64',
-  release: { name: 'node', lts: 'Iron', sourceUrl: `${DOWNLOADS}.tar.gz`, headersUrl: `${DOWNLOADS}-headers.tar.gz` },
-  version: 'v20.19.0',
-  versions: VERSIONS,
+  // The engine and much of the library are the host's.
+  release: copyData(host.release),
+  version: host.version,
+  versions: copyData(host.versions),
   get pid(): number {
     return pid()
   },
@@ -151,6 +143,10 @@ export const process = {
   exit: (code?: unknown): never => running.node.exit(`process.exit(${String(code ?? process.exitCode ?? 0)})`),
   abort: (): never => running.node.exit('process.abort()'),
   setSourceMapsEnabled(): void {},
+  ref: (target: unknown) => changeReference(target, 'ref'),
+  unref: (target: unknown) => changeReference(target, 'unref'),
+  // Nothing is ever collected, and a process ends only in a crash.
+  finalization: { register(): void {}, registerBeforeExit(): void {}, unregister(): void {} },
   getuid: () => USER_ID,
   geteuid: () => USER_ID,
   getgid: () => USER_ID,
@@ -163,11 +159,12 @@ export const process = {
 Object.defineProperty(process, 'env', ENV_PROPERTY)
 Object.defineProperty(process, 'config', lazyMember('config', 'process.config', true, buildConfig))
 
-// The host's `process` cannot serve as the list: its members depend on how it was started.
-const REFUSED_FUNCTIONS = `assert chdir dlopen initgroups kill loadEnvFile openStdin reallyExit setegid seteuid setgid
-  setgroups setuid setUncaughtExceptionCaptureCallback`
-const REFUSED_VALUES = 'debugPort moduleLoadList report stdin'
-
-for (const name of REFUSED_FUNCTIONS.split(/\s+/)) Reflect.set(process, name, createRefusingStub(`process.${name}`))
-for (const name of REFUSED_VALUES.split(' '))
+/** Private members, and those that the host has only because of how it was started. */
+const NOT_SIMULATED =
+  /^(_|(channel|connected|disconnect|mainModule|permission|send|\w+Deprecation|\w+ProcessWarnings)$)/
+/** Reading these on the host would open its standard input, or load its reporter. */
+for (const name of ['report', 'stdin'])
   Object.defineProperty(process, name, { configurable: true, get: () => refuseApi(`process.${name}`) })
+
+for (const name of Object.keys(host))
+  if (!(name in process || NOT_SIMULATED.test(name))) addStandIn(process, host, name, `process.${name}`)

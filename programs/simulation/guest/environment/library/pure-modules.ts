@@ -37,7 +37,6 @@ const MEMBERS: Readonly<Record<string, () => Exports>> = {
     isPrimary: true,
     isMaster: true,
     isWorker: false,
-    worker: undefined,
     workers: {},
     settings: {},
     schedulingPolicy: 2,

@@ -6,6 +6,7 @@ import type { Duplex as NodeDuplex } from 'node:stream'
 import {
   afterMicrotasks,
   bindContext,
+  completeClass,
   finishInPool,
   refuseUse,
   running,
@@ -15,6 +16,7 @@ import {
 import type { Dialect } from '../dialect.js'
 import type { ClientConnection } from '../port.js'
 import type { Timeout } from '../timers.js'
+import { hostModule } from './bridge.js'
 import { addressOf, resolveServer } from './dns.js'
 import { PostgresDialect } from './postgres-dialect.js'
 import { RedisDialect } from './redis-dialect.js'
@@ -67,6 +69,14 @@ export class Socket extends Duplex {
 
   get pending(): boolean {
     return this.#link === undefined || this.connecting
+  }
+
+  get bufferSize(): number {
+    return this.writableLength
+  }
+
+  get localFamily(): string | undefined {
+    return this.localAddress && LOCAL_ADDRESS.family
   }
 
   get readyState(): string {
@@ -197,6 +207,7 @@ for (const name of ['ref', 'unref', 'setKeepAlive', 'setNoDelay'])
       return this
     },
   })
+completeClass(Socket, hostModule('net').Socket as typeof Object, 'net.Socket', 'net')
 
 export function connectSocket(...args: unknown[]): Socket {
   const options = optionsOf(args)

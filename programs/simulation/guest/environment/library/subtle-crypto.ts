@@ -1,6 +1,6 @@
 /** `crypto.subtle`: digests, HMAC, and the RSA signatures that need no randomness. */
 import type * as NodeCrypto from 'node:crypto'
-import { addStandIns, refuseUse, viewBytes } from '../core.js'
+import { addStandIns, globalStandIn, refuseUse, viewBytes } from '../core.js'
 import { hostModule, tryHost } from './bridge.js'
 import { settleLater } from './thread-pool.js'
 
@@ -68,11 +68,13 @@ const methods = {
       usages,
     }
     hostKeys.set(key, hostKey)
-    return Object.defineProperty(key, Symbol.toStringTag, { value: 'CryptoKey' })
+    return Object.setPrototypeOf(key, globalStandIn('CryptoKey').prototype)
   },
   sign: (_: Algorithm, key: SigningKey, data: BinaryData) => settleLater(() => signatureOf(key, 'sign', data).buffer),
   verify: (_: Algorithm, key: SigningKey, signature: BinaryData, data: BinaryData) =>
     settleLater(() => verify(key, viewBytes(signature), data)),
 }
 
-export const subtle: object = addStandIns(methods, host.subtle, 'crypto.subtle')
+addStandIns(methods, host.subtle, 'crypto.subtle')
+
+export const subtle: object = Object.setPrototypeOf(methods, globalStandIn('SubtleCrypto').prototype)

@@ -1,5 +1,6 @@
 /** `TextEncoder` and `TextDecoder`, backed by Node's own. */
 import type * as NodeUtil from 'node:util'
+import { completeClass } from '../core.js'
 import { callHost, hostModule, tryHost } from './bridge.js'
 
 const host = hostModule<typeof NodeUtil>('util')
@@ -42,3 +43,6 @@ export class TextDecoder {
     return tryHost(() => this.#decoder.decode(bytes, options))
   }
 }
+
+completeClass(TextEncoder, host.TextEncoder, 'TextEncoder')
+completeClass(TextDecoder, host.TextDecoder, 'TextDecoder')

@@ -1,5 +1,6 @@
 /** `URL`, `URLSearchParams` and `node:url`, backed by Node's own. */
 import type * as NodeUrl from 'node:url'
+import { completeClass, lazyMember, running } from '../core.js'
 import { bridgeFunctions, callHost, hostModule, tryHost } from './bridge.js'
 
 const host = hostModule<typeof NodeUrl>('url')
@@ -110,6 +111,11 @@ for (const name of 'href origin protocol username password host hostname port pa
 
 const unwrap = (url: unknown) => (url instanceof URL ? url[NATIVE] : url) as NodeUrl.URL
 
+completeClass(URL, host.URL, 'URL')
+completeClass(URLSearchParams, host.URLSearchParams, 'URLSearchParams')
+
+const callLegacy = <T>(action: () => T): T => callHost(() => running.host.withoutDeprecationWarnings(action))
+
 const HostUrl = Reflect.get(host, 'Url') as new () => Members
 
 /** The class of the legacy API. */
@@ -123,28 +129,37 @@ Object.assign(Url.prototype, {
   parse(this: object, ...args: unknown[]): object {
     return Object.assign(
       this,
-      callHost(() => new HostUrl().parse!(...args)),
+      callLegacy(() => new HostUrl().parse!(...args)),
     )
   },
   format(this: NodeUrl.UrlObject): string {
     return callHost(() => host.format(this))
   },
   resolve(this: NodeUrl.UrlObject, relative: string): string {
-    return callHost(() => host.resolve(host.format(this), relative))
+    return callLegacy(() => host.resolve(host.format(this), relative))
   },
 })
+
+completeClass(Url, HostUrl, 'url.Url', 'url')
 
 export const urlModule = {
   URL,
   URLSearchParams,
   Url,
-  ...bridgeFunctions(host, ['domainToASCII', 'domainToUnicode', 'resolve']),
+  ...bridgeFunctions(host, ['domainToASCII', 'domainToUnicode']),
+  resolve: (from: string, to: string) => callLegacy(() => host.resolve(from, to)),
   parse: (url: unknown, ...rest: [boolean]) =>
-    url instanceof Url ? url : legacyUrlOf(callHost(() => host.parse(url as string, ...rest))),
+    url instanceof Url ? url : legacyUrlOf(callLegacy(() => host.parse(url as string, ...rest))),
   urlToHttpOptions: (url: unknown) => callHost(() => host.urlToHttpOptions(unwrap(url))),
-  format: (url: unknown, options?: object) => callHost(() => host.format(unwrap(url), options)),
+  format: (url: unknown, options?: object) => callLegacy(() => host.format(unwrap(url), options)),
   // Paths are POSIX paths on every machine, and the working directory is the root.
   fileURLToPath: (url: unknown) => callHost(() => host.fileURLToPath(unwrap(url), { windows: false })),
   pathToFileURL: (path: string) =>
     new URL(tryHost(() => host.pathToFileURL(path.startsWith('/') ? path : `/${path}`, { windows: false }).href)),
 }
+
+Object.defineProperty(
+  urlModule,
+  'URLPattern',
+  lazyMember('URLPattern', 'url.URLPattern', true, () => require('./url-pattern.js').URLPattern),
+)

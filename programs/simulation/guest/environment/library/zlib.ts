@@ -19,9 +19,10 @@ function createStream(convert: (bytes: Uint8Array, options: unknown) => unknown,
   return Object.assign(stream, { flush, close: () => stream.destroy() })
 }
 
-for (const name of 'brotliCompress brotliDecompress deflate deflateRaw gunzip gzip inflate inflateRaw unzip'.split(
-  ' ',
-)) {
+const CONVERSIONS =
+  'brotliCompress brotliDecompress deflate deflateRaw gunzip gzip inflate inflateRaw unzip zstdCompress zstdDecompress'
+
+for (const name of CONVERSIONS.split(' ')) {
   const convert = bridgeFunctions(host, [`${name}Sync`])[`${name}Sync`]!
   members[`${name}Sync`] = convert
   members[name] = withCallback(convert)
