@@ -28,7 +28,7 @@ export const DESIGNS: readonly Design[] = [
   { file: 'quorum-hedged-read.ts', family: 'quorum-store', answer: 'correct', config: 'majority' },
   { file: 'bug-quorum-same-value.ts', family: 'quorum-store', answer: 'bug', config: 'general-repeated-values' },
   { file: 'leaders-hybrid-clock.ts', family: 'multi-leader', answer: 'correct', config: 'question' },
-  { file: 'leaders-site-priority.ts', family: 'multi-leader', answer: 'trade', config: 'last-write-wins' },
+  { file: 'leaders-site-priority.ts', family: 'multi-leader', answer: 'correct', config: 'last-write-wins' },
   { file: 'bug-leaders-birth-time.diff', family: 'multi-leader', answer: 'bug', config: 'last-write-wins' },
   { file: 'bug-leaders-one-zone.diff', family: 'multi-leader', answer: 'bug' },
   { file: 'bug-leaders-first-revision.ts', family: 'multi-leader', answer: 'bug', config: 'ring-siblings' },

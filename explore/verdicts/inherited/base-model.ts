@@ -4,17 +4,24 @@
  * A comparison of the two is fair only if nothing but their code differs. So the base gets the nodes, workload,
  * network, clock and fault budgets of the changed model, translated into its own names.
  */
-import { type AnyProtocol, System, type SystemOptions } from '../../../kernel/index.js'
+import { type AnyProtocol, catchModelError, System, type SystemOptions } from '../../../kernel/index.js'
 import { optionsIn } from '../../../kernel/system/workload/index.js'
 import { Judge } from '../../judging/judge.js'
 import { acceptsConfig } from './accepts-config.js'
 import { MessageFields } from './message-fields.js'
 import type { DeclaredOperation } from './operation-pairs.js'
+import { type NodePermutation, permutationsIn, permutedProtocol } from './permutations.js'
 import { type Renames, renamesOf } from './renames.js'
 import { recordingSettings } from './settings.js'
 
 export const runsRealCode = ({ definition: { runtime, roles } }: AnyProtocol): boolean =>
   runtime !== undefined || Object.values(roles).some(({ definition }) => definition.runtime !== undefined)
+
+/** The base in the scenario of a changed model, after some nodes have changed places in it. */
+export interface MirrorImage {
+  readonly permutation: NodePermutation
+  readonly judge: Judge
+}
 
 export class BaseModel {
   /** The fields of the configuration that the base's handlers have read so far. */
@@ -24,6 +31,7 @@ export class BaseModel {
   )
   readonly renames: Renames
   readonly #judges = new WeakMap<System, Judge>()
+  readonly #mirrorImages = new WeakMap<System, MirrorImage[]>()
 
   /** `requested` is the changed model in the configuration under check. */
   constructor(
@@ -38,6 +46,17 @@ export class BaseModel {
     return this.#judges.getOrInsertComputed(changed, () => {
       const protocol = recordingSettings(this.protocolFor(changed), this.settingsRead)
       return new Judge(new System(protocol, this.optionsFor(changed)))
+    })
+  }
+
+  /** Leaves out those in which the base cannot run. Throws like `judgeFor`. */
+  mirrorImagesFor(changed: System): MirrorImage[] {
+    return this.#mirrorImages.getOrInsertComputed(changed, () => {
+      const { system } = this.judgeFor(changed)
+      return permutationsIn(system).flatMap((permutation) => {
+        const image = catchModelError(() => new System(permutedProtocol(system, permutation), this.optionsFor(changed)))
+        return image instanceof System ? { permutation, judge: new Judge(image) } : []
+      })
     })
   }
 

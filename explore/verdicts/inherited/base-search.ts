@@ -6,8 +6,10 @@
  * shows that the anomaly is inherited (`applies`). Only a complete search without one shows that it is new (`lapsed`).
  */
 import seedrandom from 'seedrandom'
+import { isMessageEvent } from '../../../kernel/base/events/index.js'
 import { isLiveness, isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
 import {
+  type AnyProtocol,
   catchModelError,
   EVENT,
   kindOf,
@@ -15,18 +17,21 @@ import {
   protocolName,
   Run,
   replayExactly,
+  type ScheduledEvent,
   type System,
 } from '../../../kernel/index.js'
+import { handledBy } from '../../../kernel/protocol/changes/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
-import { followSteps, labelsOf, settle } from '../../../traces/follow/index.js'
+import { eventSubjectOf, type FollowedRun, followSteps, labelsOf, settle } from '../../../traces/follow/index.js'
 import type { Trace } from '../../../traces/index.js'
 import { count } from '../../../traces/render/index.js'
 import { searchOf } from '../../exhaustive/sound-search.js'
 import { Judge } from '../../judging/judge.js'
 import { lassoFlaw, withoutTimeoutBound } from '../../liveness/graph/index.js'
 import { type RandomSource, schedulerDefault } from '../../walks/schedulers/index.js'
-import type { BaseModel } from './base-model.js'
+import type { BaseModel, MirrorImage } from './base-model.js'
 import type { Fallback, RunConditions } from './conditions.js'
+import { type NodePermutation, permuted } from './permutations.js'
 import {
   accountsFor,
   conditionsOfViolation,
@@ -77,15 +82,43 @@ export class BaseSearch {
 
   /** Whether the base violates the property when it takes the same steps, as closely as it can. */
   sharesSteps(violation: ViolatingRun): boolean {
-    const { property } = this
-    const conditions = this.#conditionsOf(violation)
     const isShared = catchModelError(() => {
       const judge = this.base.judgeFor(violation.run.system)
       const labels = labelsOf(violation.run).map((label) => ({
         ...label,
         scheduled: this.base.renames.eventInBase(label.scheduled),
       }))
-      const { run, skipped } = followSteps(judge.system, labels, 'closest')
+      return this.#violatesAfter(followSteps(judge.system, labels, 'closest'), judge, violation)
+    })
+    return isShared === true
+  }
+
+  /**
+   * Returns a permutation of nodes under which the base violates the property by the same steps, permuted too. It must take
+   * every step for which it has code, and is never searched for others: a base that loses a write in a tie would then excuse
+   * a variant that loses it without any.
+   */
+  findMirroredSteps(violation: ViolatingRun): NodePermutation | undefined {
+    const { base } = this
+    const images = catchModelError(() => base.mirrorImagesFor(violation.run.system))
+    if (images instanceof ModelError || images.length === 0) return undefined
+    const labels = labelsOf(violation.run).map(({ scheduled, position }) => ({
+      scheduled: base.renames.eventInBase(scheduled),
+      position,
+    }))
+    const isShared = ({ permutation, judge }: MirrorImage): boolean => {
+      const followed = followSteps(judge.system, permuted(labels, permutation), 'closest')
+      const hasLeftOutStep = followed.skipped.some((i) => !isAddedStep(base.protocol, labels[i]!.scheduled))
+      return !hasLeftOutStep && this.#violatesAfter(followed, judge, violation)
+    }
+    return images.find((image) => catchModelError(() => isShared(image)) === true)?.permutation
+  }
+
+  /** Whether a run of the base that has followed the steps of `violation` excuses it. */
+  #violatesAfter({ run, skipped }: FollowedRun, judge: Judge, violation: ViolatingRun): boolean {
+    const { property } = this
+    const conditions = this.#conditionsOf(violation)
+    const isViolated = (): boolean => {
       const start = skipped.length === 0 ? violation.cycleStart : undefined
       if (start !== undefined && isLiveness(property) && lassoFlaw({ run, start }, property, judge) === undefined)
         return conditions.allowsRun(run)
@@ -94,9 +127,9 @@ export class BaseSearch {
         settle(run, () => judge.isQuiescent(run.last, property))
       const found = this.#witnessIn(run, judge, violation, conditions)
       return found !== undefined && this.#isConfirmedUnder(conditions, found, judge)
-    })
+    }
     // A result that depended on a fallback must be confirmed with the other fallback, which `decide` does.
-    return isShared === true && !conditions.hasFallenBack
+    return isViolated() && !conditions.hasFallenBack
   }
 
   /** Decides whether the base can violate the property by any steps, with the operations of the violation's system. */
@@ -219,6 +252,14 @@ export class BaseSearch {
       lassoFlaw({ run, start: lasso.start }, property, judge) === undefined
     )
   }
+}
+
+/** Whether the step concerns a message or a timer that the change has added. */
+function isAddedStep({ definition: { roles } }: AnyProtocol, step: ScheduledEvent): boolean {
+  const isHandled = (table: 'receive' | 'timeout', name: string): boolean =>
+    Object.keys(roles).some((role) => handledBy(roles, role, table).includes(name))
+  if (isMessageEvent(step)) return !isHandled('receive', eventSubjectOf(step))
+  return step.type === 'timeout' && !isHandled('timeout', eventSubjectOf(step))
 }
 
 /** An invocation of the violating run, and the number of events that the history had when it was made. */

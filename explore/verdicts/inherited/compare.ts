@@ -5,7 +5,8 @@
  *
  * A violation is inherited if the base can violate the property, by any steps of its own, with the same operations,
  * faults and outcomes of `choose`. It is new if a complete search shows that the base cannot. Otherwise the answer is
- * `unknown`.
+ * `unknown`. The mirror image of a base is as good as the base, so a violation is also inherited if the base has it by the
+ * same steps after some nodes have changed places (`permutations.ts`).
  *
  * A check keeps one violation of each property, and that is often the known anomaly. So the violations in a number of
  * random runs are compared too. The base shares most of them step by step. The others are *suspects*. A limited number
@@ -23,6 +24,7 @@ import type { Sampler } from '../../random/sample/sampler.js'
 import { BaseModel, runsRealCode } from './base-model.js'
 import { BaseSearch, type BaseSearchLimits, CONTINUED_RUN_COST } from './base-search.js'
 import { ChangedModel } from './changed-model.js'
+import type { NodePermutation } from './permutations.js'
 import { replacedRulesReadBy } from './replaced-rules.js'
 import { ignoredAmong, settingsBehind } from './settings.js'
 import { conditionsOfViolation, type ViolatingRun } from './violations.js'
@@ -47,6 +49,8 @@ export interface BaseComparison {
   readonly trace?: Trace
   /** The replaced rules on which that counterexample depends, if there are any. */
   readonly rules?: readonly string[]
+  /** With `applies`: the first permutation of nodes that the base needed for one of the violations. */
+  readonly permutation?: NodePermutation
 }
 
 interface ComparisonOptions extends BaseSearchLimits {
@@ -117,7 +121,14 @@ class Comparer {
       () => new BaseModel(base.protocol, this.sampler.system),
     )
     const search = new BaseSearch(model, base.property, options)
-    const isSuspect = (violation: ViolatingRun): boolean => options.shouldStop() || !search.sharesSteps(violation)
+    let permutation: NodePermutation | undefined
+    const isMirrored = (violation: ViolatingRun): boolean => {
+      const found = search.findMirroredSteps(violation)
+      permutation ??= found
+      return found !== undefined
+    }
+    const isSuspect = (violation: ViolatingRun): boolean =>
+      options.shouldStop() || !(search.sharesSteps(violation) || isMirrored(violation))
     const first = this.#candidateOf(given)
     const sampled = this.#sampledCandidates(property).filter(({ origin }) => origin.run !== given.origin.run)
     const suspects = [first, ...sampled].filter(({ violation }) => isSuspect(violation))
@@ -133,6 +144,7 @@ class Comparer {
       const shrunk = isShrunk ? violation : this.#changed.shrink(violation, property, isSuspect)
       const answer = search.decide(shrunk)
       result.compared++
+      if (answer.status === 'applies' || isMirrored(shrunk)) continue
       if (answer.status === 'unknown') reason ??= answer.reason
       if (answer.status !== 'lapsed') continue
       // It is not certain that the two properties correspond. The base may lack the violation merely because its
@@ -144,7 +156,8 @@ class Comparer {
       return { ...result, status: 'lapsed', trace: shown, ...(rules.length > 0 && { rules }) }
     }
     if (options.shouldStop()) reason = 'the comparison was interrupted'
-    return reason === undefined ? { ...result, status: 'applies' } : { ...result, status: 'unknown', reason }
+    if (reason !== undefined) return { ...result, status: 'unknown', reason }
+    return { ...result, status: 'applies', ...(permutation && { permutation }) }
   }
 
   #candidateOf({ property, found, origin }: ComparedProperty): Candidate {

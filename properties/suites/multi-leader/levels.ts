@@ -37,14 +37,21 @@ export const usesOneLeader = ({ clients }: MultiLeaderConfig): boolean => leader
 /** Ties are broken by comparing names as text, so `leader9` wins against `leader10`. */
 const tieWinner = ({ leaders }: MultiLeaderConfig): string =>
   Array.from({ length: leaders }, (_, i) => `leader${i + 1}`).reduce((a, b) => (a > b ? a : b))
-/** Whether every write that follows a read of its client goes to the leader that wins ties between equal clocks. */
+/** The writes that may tie with a value of another leader which their client has read. */
+const writesAfterReads = ({ clients }: MultiLeaderConfig): Request[] =>
+  leadersOf(clients.flat().filter(isWrite)).size < 2
+    ? []
+    : clients.flatMap((requests) => requests.filter((each, i) => isWrite(each) && !requests.slice(0, i).every(isWrite)))
+/** Whether all of them go to the leader that wins ties between equal clocks. */
 export const winsTies = (config: MultiLeaderConfig): boolean =>
-  leadersOf(config.clients.flat().filter(isWrite)).size < 2 ||
-  config.clients.every((requests) =>
-    requests.every(
-      (request, i) => !isWrite(request) || requests.slice(0, i).every(isWrite) || request.at === tieWinner(config),
-    ),
-  )
+  writesAfterReads(config).every(({ at }) => at === tieWinner(config))
+/**
+ * Whether that is so only because of the leaders' names. What follows from it is no promise, since a variant may break ties
+ * another way. It may be violated instead, so that a variant's violation is compared with the base and its mirror images.
+ */
+export const winsTiesByName = (config: MultiLeaderConfig): boolean =>
+  winsTies(config) && writesAfterReads(config).length > 0
+export const LOSES_TIE = 'if ties are broken another way, a write can lose to a value that its client had read'
 /** A change may overtake one that its writer had read, or written elsewhere. */
 const mayOvertake = ({ leaders, topology, dependencies }: MultiLeaderConfig): boolean =>
   leaders > 2 && topology === 'all-to-all' && !dependencies
@@ -98,9 +105,20 @@ export const multiLeaderLevels = consistencyLattice<View>(
         because:
           'an answer overtakes its question on a different link, so a reader sees the answer without the question',
       }
+    // A write that loses a tie is like one with an older timestamp, so these are the levels that a clock can break above.
+    const restingOnTies = winsTiesByName(config) && {
+      rare: [
+        'causal',
+        ...(readEachOthersKeys(config) ? [] : (['sequential'] as const)),
+        ...(keys.length > 1 ? (['monotonic-writes'] as const) : []),
+        ...(mayOvertake(config) ? (['writes-follow-reads'] as const) : []),
+      ] as const,
+      rareBecause: LOSES_TIE,
+    }
     if (readEachOthersKeys(config))
       return {
         strongest: winsTies(config) && config.dependencies ? ['causal'] : ['monotonic-reads'],
+        ...(config.dependencies && restingOnTies),
         untested,
         broken: ['sequential'],
         because: STALE_LOCAL_READ,
@@ -111,6 +129,7 @@ export const multiLeaderLevels = consistencyLattice<View>(
         clients.every((requests) => !/w.*r/.test(requests.map(({ f }) => f[0]).join(''))))
     return {
       strongest: winsTies(config) && isInOneOrder ? ['sequential'] : ['monotonic-reads'],
+      ...(isInOneOrder && restingOnTies),
       untested,
       broken: ['linearizable'],
       because: STALE_LOCAL_READ,

@@ -5,9 +5,9 @@ import { arrivalWins, multiLeader, variant } from '../../../models/multi-leader/
 import { expectCaught } from '../../../test/caught.js'
 import { multiLeaderSuite } from './suite.js'
 
-test('a tie that the lower leader id wins drops the wrong write', () => {
-  const mutant = variant(multiLeader, 'lower-id-wins', {
-    rules: { isLater: (a, b) => (a.clock === b.clock && a.by !== b.by ? a.by < b.by : isLater(a, b)) },
+test('an older timestamp that wins drops the wrong write', () => {
+  const mutant = variant(multiLeader, 'older-wins', {
+    rules: { isLater: (a, b) => (a.clock === b.clock ? isLater(a, b) : a.clock < b.clock) },
   })
   expectCaught(multiLeaderSuite, mutant, 'last-write-wins', 'a leader drops a write only for one that supersedes it')
 })

@@ -20,8 +20,9 @@ export const isCovered = ({ by, number }: Revision, vector: Known): boolean => n
 function supersedes(winner: Revision, loser: Revision, { conflicts }: MultiLeaderConfig): boolean {
   if (conflicts === 'union') return false
   if (conflicts === 'siblings') return isCovered(loser, winner.after)
-  const decisive = (['clock', 'by', 'number'] as const).find((field) => winner[field] !== loser[field])
-  return decisive !== undefined && winner[decisive] > loser[decisive]
+  if (winner.clock !== loser.clock) return winner.clock > loser.clock
+  // Either leader may win a tie. That all leaders pick the same one is left to the convergence property.
+  return winner.by !== loser.by || winner.number > loser.number
 }
 
 const heldWrites = derived((rows: Leader['rows']): readonly { key: string; write: Revision }[] =>
@@ -65,16 +66,14 @@ export const vectorsOnlyGrow = everyStep<View>(
   { only: hasWrites },
 )
 
-/** The timestamp, origin and number of each key's only revision. */
-const winnersIn = derived((rows: Leader['rows']) =>
-  rows.map((revisions) => [...revisions].map(({ clock, by, number }) => [clock, by, number])[0]),
-)
-const winnersOf = ({ rows }: Leader) => winnersIn(rows)
+/** The timestamp of each key's only revision. */
+const timestampsIn = derived((rows: Leader['rows']) => rows.map((revisions) => [...revisions][0]?.clock))
+const timestampsOf = ({ rows }: Leader) => timestampsIn(rows)
 
 /** This holds even if a clock is set back: the write with the lower timestamp is the one that is dropped. */
 export const timestampsOnlyGrow = everyStep<View>(
   'the timestamp of a key on a leader never decreases',
-  unlessWiped(neverDecreases('leader', winnersOf)),
+  unlessWiped(neverDecreases('leader', timestampsOf)),
   { only: (config) => config.conflicts === 'last-write-wins' && hasWrites(config) },
 )
 

@@ -19,10 +19,12 @@ import {
   clockGoesBack,
   isSticky,
   isWrite,
+  LOSES_TIE,
   type MultiLeaderConfig,
   multiLeaderLevels,
   spansLeaders,
   winsTies,
+  winsTiesByName,
 } from './levels.js'
 import { keyedOperations, staleValues } from './overwrites.js'
 import {
@@ -136,6 +138,8 @@ function causallyLostWrites(view: View) {
   return lost.filter(({ begin }, i) => lost.findIndex((other) => other.begin === begin) === i)
 }
 
+const losesToClock = (config: MultiLeaderConfig): boolean => clockGoesBack(config) && !haveEqualSurvivors(config)
+
 const writeWinsOverRead = finallyHolds<View>(
   'a write prevails over what its client had read',
   none(causallyLostWrites),
@@ -145,8 +149,10 @@ const writeWinsOverRead = finallyHolds<View>(
       config.conflicts === 'last-write-wins' && permanentCrashes(config.faults) === 0 && writesWhatItRead(config),
     limitation:
       'last-write-wins orders writes by wall clocks, which can contradict the order in which clients saw them',
+    expectation: (config) =>
+      winsTiesByName(config) && !losesToClock(config) ? { type: 'may-be-violated', because: LOSES_TIE } : undefined,
     refuted: (config) =>
-      clockGoesBack(config) && !haveEqualSurvivors(config)
+      losesToClock(config)
         ? "a leader's clock need not be ahead of the timestamp of the value that was read, so that value can win"
         : winsTies(config)
           ? undefined
