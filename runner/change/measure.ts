@@ -3,6 +3,7 @@
 import { compareCosts } from '../../explore/analyses/costs/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import { BaseModel, isViolatedByBase } from '../../explore/verdicts/inherited/index.js'
+import { isUntestedGuarantee } from '../../explore/verdicts/unexercised/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { catchModelError, ModelError, modelKind, protocolName, System } from '../../kernel/index.js'
 import { isRepaired, sourceOfProperty } from '../../properties/kinds/origin/index.js'
@@ -34,16 +35,19 @@ interface ChangeRequest {
   readonly faults: FaultBudgets
   /** The passes that rest on a complete search, and on no assumption. */
   readonly proved: readonly PropertyVerdict[]
+  /** All verdicts of the configuration. */
+  readonly verdicts: readonly PropertyVerdict[]
 }
 
 /** Returns no field if the target is not a changed model, or nothing differs. The result depends on no seed or budget. */
 export async function measureChange(
   pool: WorkerPool,
-  { target, faults, proved }: ChangeRequest,
+  { target, faults, proved, verdicts }: ChangeRequest,
   stop: Stop,
 ): Promise<{ readonly change?: ChangeOutput }> {
   if (target.caughtBy !== null || stop.reason() !== undefined || changedBaseOf(target.suite) === undefined) return {}
-  const properties = proved.flatMap((each) =>
+  // Where the change never gets into a situation that the contract describes, another property may hold for that reason alone.
+  const properties = (verdicts.some(isUntestedGuarantee) ? [] : proved).flatMap((each) =>
     (each.inherited?.status === 'not-violated' || isRepaired(target.suite, each.name)) && !isReachability(each)
       ? each.name
       : [],

@@ -71,7 +71,7 @@ export async function withChanges(
     const hasEnough = (isBrief && (hasCosts || isUnchanged)) || measured.filter(isOfSuite).length >= measuredMax
     const isDue = outcome.world === undefined && !failed.some(isOfSuite) && (mayHaveGained || !hasEnough)
     if (isDue && !isUnchanged) measured.push(outcome)
-    const request = { target, faults: planned[position]?.plan.faults, proved }
+    const request = { target, faults: planned[position]?.plan.faults, proved, verdicts: properties }
     results.push({ ...outcome, ...(isDue && (await measureChange(pool, request, stop))) })
   }
   return results

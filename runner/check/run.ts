@@ -21,6 +21,7 @@ import { type CheckContext, checkContextOf } from './report-context.js'
 import { isSkippedByBail } from './skipped.js'
 import { summariseCheck } from './summary.js'
 import { type TargetOutcome, uncountedFailuresOf } from './target-outcome.js'
+import { withoutUnrequired } from './unrequired.js'
 import { type Witnesses, witnessesOf } from './witnesses.js'
 
 export interface CheckObserver {
@@ -74,7 +75,7 @@ export function runCheck(
     const checked = await checkTargets(pool, plan, stop, onProgress, details, onEarly)
     effects.end()
     const declared = await withUnreachedConstants({ pool, stop }, plan, withEffects(effects, plan, checked))
-    const outcomes = showsChanges ? await withChanges(pool, plan, declared, stop) : declared
+    const outcomes = withoutUnrequired(showsChanges ? await withChanges(pool, plan, declared, stop) : declared)
     for (const outcome of outcomes) files.set(outcome, save(outcome))
     // A failure that does not count is kept out of the database of saved failures, whose replay would count.
     const saveUncounted = traceSaver({ ...flags, isOverview: false, database: false })

@@ -197,7 +197,7 @@ async function withChange(
   const proved = properties.filter(
     (each) => isUnconditional && each.verdict === 'valid' && isProvedBySearch(outcome, each),
   )
-  return { ...outcome, ...(await measureChange(pool, { target, faults, proved }, stop)) }
+  return { ...outcome, ...(await measureChange(pool, { target, faults, proved, verdicts: properties }, stop)) }
 }
 
 /** Tries the further faults that the report would suggest, to learn which of them end in an error of the model. */

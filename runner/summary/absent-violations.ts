@@ -1,4 +1,5 @@
 /** Names the violations that a variant or an edited copy may have, as its base does, and that a check did not find. */
+import { isUntestedGuarantee } from '../../explore/verdicts/unexercised/index.js'
 import { listText } from '../../kernel/base/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { propertyTitle } from '../../traces/index.js'
@@ -27,6 +28,7 @@ export function findAbsentViolations(results: readonly TargetResult[]): AbsentVi
     const changed = own.filter(({ changeEffect }) => changeEffect?.difference !== 'none')
     const verdicts = own.flatMap(({ properties }) => properties)
     const absent = changed
+      .filter((each) => !hasVacuousGuarantee(each))
       .flatMap(({ properties }) => properties)
       .filter((each) => each.inherited?.status === 'not-violated' && !isReachability(each))
       .filter(({ name }) => verdicts.every((each) => each.name !== name || each.verdict === 'valid'))
@@ -35,6 +37,17 @@ export function findAbsentViolations(results: readonly TargetResult[]): AbsentVi
     return { target: own[0]!.target.name, base: absent[0]!.inherited!.from, titles }
   })
 }
+
+/** Such a configuration may lack a violation only because the change never gets into the situation. It is no sign of a repair. */
+const hasVacuousGuarantee = ({ target, properties, unexercised = [] }: TargetResult): boolean =>
+  properties.some(isUntestedGuarantee) ||
+  target.suite.properties.some(
+    ({ name, lemma }) =>
+      !lemma &&
+      unexercised.some(
+        ({ kind, names, status }) => kind === 'property' && status === 'impossible' && names.includes(name),
+      ),
+  )
 
 /** It claims no repair, since the violation may be rare, or occur in a configuration that was not checked. */
 export function absentViolationsText({ target, base, titles }: AbsentViolations): string {

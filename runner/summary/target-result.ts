@@ -1,6 +1,7 @@
 /** What a summary needs to know of each target. */
 import type { Verdict } from '../../checkers/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
+import type { Unexercised } from '../../explore/verdicts/unexercised/index.js'
 import type { ChangeEffect, UntestedChange } from '../change/result.js'
 import type { Target } from '../loading/targets.js'
 import type { ProofLimits } from './proof-limits.js'
@@ -38,6 +39,7 @@ export interface TargetResult {
   readonly asExpected: boolean | null
   readonly properties: readonly PropertyVerdict[]
   readonly error?: Error | undefined
+  readonly unexercised?: readonly Unexercised[] | undefined
   readonly evidence?: PassEvidence | undefined
   readonly changeEffect?: ChangeEffect | undefined
   /** A scope of `exhaust` in which the change takes effect, if it did not in this one. */

@@ -6,7 +6,7 @@
 
 export { findObstacle } from './fault-obstacles.js'
 export { findUnexercised } from './find.js'
-export { outgrownLemmas, waivedLemmas } from './lemmas.js'
+export { isInheritedProperty, outgrownLemmas, waivedLemmas } from './lemmas.js'
 export {
   excludedProperties,
   propertiesLeftToCheck,
@@ -15,4 +15,10 @@ export {
   type UnsupportedProperty,
   unsupportedProperties,
 } from './properties.js'
-export { isPass, type ObservedActivity, type Unexercised, withoutVacuousPasses } from './unexercised.js'
+export {
+  isPass,
+  isUntestedGuarantee,
+  type ObservedActivity,
+  type Unexercised,
+  withoutVacuousPasses,
+} from './unexercised.js'

@@ -32,13 +32,14 @@ export function outgrownLemmas(
   if (!verdicts.some((each) => isReachability(each) && each.verdict === 'valid')) return []
   return verdicts.flatMap((each): Unexercised[] => {
     const isUnreached = isReachability(each) && (each.cause === 'limit' || unreachable.includes(each.name))
-    if (!each.lemma || !(isUnreached || each.cause === 'vacuous') || !isInherited(suite, each.name)) return []
+    if (!each.lemma || !(isUnreached || each.cause === 'vacuous') || !isInheritedProperty(suite, each.name)) return []
     const message = `the original's lemma '${propertyTitle(each)}' is no longer ${isUnreached ? 'reached' : 'put to the test'}, which does not count as a failure`
     const status = unreachable.includes(each.name) ? 'impossible' : 'unobserved'
     return [{ kind: 'property', names: [each.name], status, severity: 'warning', message }]
   })
 }
 
-const isInherited = (suite: Suite, name: string): boolean =>
+/** Whether a variant or an edited copy has the property from a base with other code. */
+export const isInheritedProperty = (suite: Suite, name: string): boolean =>
   originalsOfProperty(suite, name).length > 0 ||
   suite.properties.some((each) => each.name === name && isInheritedByChangedCode(suite, each))

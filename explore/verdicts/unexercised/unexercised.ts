@@ -54,6 +54,10 @@ export const namesText = (singular: string, plural: string, names: readonly stri
 export const isPass = ({ verdict, kind }: Pick<PropertyVerdict, 'verdict' | 'kind'>): boolean =>
   verdict === 'valid' && !isReachability({ kind })
 
+/** Whether a guarantee of the contract has no verdict because nothing has put it to the test. */
+export const isUntestedGuarantee = (verdict: PropertyVerdict): boolean =>
+  (verdict.cause === 'vacuous' || verdict.cause === 'limit') && !verdict.lemma && !isReachability(verdict)
+
 /**
  * Withdraws the passes that `unexercised` calls into question. An entry with the severity `vacuous` turns every pass
  * into `unknown`. An entry for a property that could not judge some state does so for that property alone. A verdict
