@@ -1,5 +1,5 @@
 /** Collects what a check that fails by one property may say after the counterexample. */
-import { type CheckContext, isPassCutShort, type TargetOutcome } from '../../runner/check/index.js'
+import { type CheckContext, commandWithoutBail, isPassCutShort, type TargetOutcome } from '../../runner/check/index.js'
 import { failedWorldText, worldCommand, worldLimitLines } from '../../runner/check/wording/index.js'
 import { expectedFlagNotes, type RunSummary } from '../../runner/summary/index.js'
 import { escapeInvisible } from '../../traces/render/index.js'
@@ -7,6 +7,7 @@ import { changeLines } from './change-text.js'
 import { resultLines, savedLines } from './check-text.js'
 import type { CounterexamplePrinter } from './counterexample-text.js'
 import { extentLines } from './extent-text.js'
+import { openLemmaLines } from './open-lemmas.js'
 import { hasNoPass, targetExtent } from './scope-text.js'
 import { type Ending, hasUnfinished } from './sole-failure.js'
 import type { Style } from './style.js'
@@ -44,8 +45,19 @@ export function checkEnding(
     ),
     conclude: (notes) =>
       briefClosingText(summary, style, [...expectedFlagNotes(summary), ...notes], title) +
-      linesText(worldLines.map((line) => `  ${line}`)),
+      linesText([...worldLines.map((line) => `  ${line}`), ...bailedLemmaLines(outcomes, summary, context)]),
   }
+}
+
+/** Empty unless `--bail` has ended the check at a violated lemma. */
+export function bailedLemmaLines(
+  outcomes: readonly TargetOutcome[],
+  summary: RunSummary,
+  context: CheckContext,
+): string[] {
+  const failed = outcomes.find((_, i) => summary.targets[i]!.violated.length > 0)
+  if (failed === undefined || context.goal?.stopsAt !== 'violation') return []
+  return openLemmaLines(outcomes, summary, () => commandWithoutBail(failed.target, context))
 }
 
 function passesText(outcome: TargetOutcome, drawn: string, context: CheckContext, style: Style): string {

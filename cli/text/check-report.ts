@@ -10,6 +10,7 @@ import {
   type CheckPlan,
   isListedGroup,
   isUnstarted,
+  recheckCommand,
   type TargetOutcome,
   uncountedFailuresOf,
 } from '../../runner/check/index.js'
@@ -19,7 +20,7 @@ import { isVerbose, relativeTo } from '../../runner/platform/index.js'
 import type { FaultTrials } from '../../runner/suggestions/index.js'
 import { expectedFlagNotes, type RunSummary } from '../../runner/summary/index.js'
 import { changeLines } from './change-text.js'
-import { checkEnding } from './check-ending.js'
+import { bailedLemmaLines, checkEnding } from './check-ending.js'
 import { targetLines } from './check-text.js'
 import { CounterexampleStream } from './counterexample-stream.js'
 import { type Extent, extentLines } from './extent-text.js'
@@ -54,6 +55,8 @@ export class CheckReport {
       isByExpectation: context.isByExpectation,
       isQuiet: flags.quiet === true,
       headingOf: (target) => this.#fileHeading(target),
+      recheckOf: (target) => recheckCommand(target, context),
+      bails: context.goal?.stopsAt === 'violation',
     })
   }
 
@@ -98,7 +101,7 @@ export class CheckReport {
       ...failedWorlds.map((outcome) => linesText(failedWorldLines(outcome, style))),
       warningsText(outcomes, style),
       linesText(extent === undefined ? [] : extentLines(extent, style)),
-      closingText(summary, style, expectedFlagNotes(summary)),
+      closingText(summary, style, expectedFlagNotes(summary)) + linesText(bailedLemmaLines(outcomes, summary, context)),
     ]
     return paragraphs.filter((text) => text !== '').join('\n')
   }

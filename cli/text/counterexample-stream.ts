@@ -22,6 +22,10 @@ interface StreamOptions {
   readonly isQuiet: boolean
   /** The text before the first counterexample of a target. */
   readonly headingOf: (target: Target) => string
+  /** The command that checks only this target again, if the check has others. */
+  readonly recheckOf: (target: Target) => string | undefined
+  /** Whether the check ends at its first violation. */
+  readonly bails: boolean
 }
 
 export class CounterexampleStream {
@@ -50,9 +54,11 @@ export class CounterexampleStream {
     if (this.options.isQuiet) return ''
     const { target } = violations
     const runs = this.#runsToDraw(violations)
-    const printerOptions = { hasTable: !this.options.listed.has(target), hints: this.#hints }
-    const printer = this.#printers.get(target) ?? new CounterexamplePrinter(this.options.style, printerOptions)
-    this.#printers.set(target, printer)
+    const { style, listed, recheckOf, bails } = this.options
+    const printer = this.#printers.getOrInsertComputed(target, () => {
+      const options = { hasTable: !listed.has(target), hints: this.#hints, recheck: recheckOf(target), bails }
+      return new CounterexamplePrinter(style, options)
+    })
     const hadDrawn = printer.hasDrawn
     if (this.#isDrawnElsewhere(violations)) return ''
     const text = violations.awaitsAdvice

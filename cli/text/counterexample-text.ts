@@ -8,6 +8,7 @@ import { expected, type Target } from '../../runner/loading/index.js'
 import { faultlineCommand, isVerbose } from '../../runner/platform/index.js'
 import { findTitle, renderTrace, type Trace } from '../../traces/index.js'
 import { count, escapeInvisible, LINES_AFTER_DIAGRAM_MAX } from '../../traces/render/index.js'
+import { OPEN_LEMMA_LINES } from './open-lemmas.js'
 import { lineCount } from './sole-failure.js'
 import type { Style } from './style.js'
 import { withSystemFix } from './system-fix.js'
@@ -121,6 +122,10 @@ interface PrinterOptions {
   readonly hasTable?: boolean
   /** The printers of one report share these, so that it names a command once. */
   readonly hints?: { hasNamedExplain: boolean }
+  /** The command that checks only this configuration again. */
+  readonly recheck?: string | undefined
+  /** Whether the command ends at its first violation, so that a violated lemma leaves the contract open. */
+  readonly bails?: boolean | undefined
 }
 
 /** Prints the counterexamples of one target as they are found, each once. */
@@ -133,13 +138,17 @@ export class CounterexamplePrinter {
   readonly #printed = new Set<string>()
   readonly #hasTable: boolean
   readonly #hints: { hasNamedExplain: boolean }
+  readonly #recheck: string | undefined
+  readonly #bails: boolean
 
   constructor(
     readonly style: Style,
-    { hasTable = false, hints = { hasNamedExplain: false } }: PrinterOptions = {},
+    { hasTable = false, hints = { hasNamedExplain: false }, recheck, bails = false }: PrinterOptions = {},
   ) {
     this.#hasTable = hasTable && !isVerbose()
     this.#hints = hints
+    this.#recheck = recheck
+    this.#bails = bails
   }
 
   get drawn(): string | undefined {
@@ -178,7 +187,7 @@ export class CounterexamplePrinter {
   #render(trace: Trace, found: TargetFindings): { readonly diagram: string; readonly notes: string } {
     const { render } = this.style
     const code = found.code?.get(this.#drawn!)
-    const summary = render.summary && { ...render.summary, reservedLines: reservedLines(found.target) }
+    const summary = render.summary && { ...render.summary, reservedLines: this.#reservedLines(found) }
     const notes = counterexampleNotes(found, trace, found.advice?.get(this.#drawn!))
     const text = renderTrace({ ...trace, code }, { ...render, summary }, withSystemFix(notes, found.target, trace))
     const end = text.includes('\n\n') ? text.lastIndexOf('\n\n') + 2 : text.indexOf('\n') + 1
@@ -205,21 +214,28 @@ export class CounterexamplePrinter {
       found.properties.some(({ name, expected }) => names.includes(name) && expected === 'holds')
     const listed = this.#hasTable ? others.filter(isNews) : others
     const replay = this.#printed.has(this.#drawn!) ? undefined : replayHint([this.#drawn!], files)
+    const recheck = this.#printed.has(this.#drawn!) ? undefined : this.#recheck
     for (const { names } of [first, ...others]) for (const name of names) this.#printed.add(name)
     // This command is the first to give way, since `again` names the same file.
-    const hasRoom = isVerbose() || this.#linesAfterDiagram + reservedLines(found.target) < LINES_AFTER_DIAGRAM_MAX
+    const hasRoom = isVerbose() || this.#linesAfterDiagram + this.#reservedLines(found) < LINES_AFTER_DIAGRAM_MAX
     const lines = [
       ...(also.length === 0
         ? []
         : [`This run also ${first.trace.verdict === 'unknown' ? 'stalls' : 'violates'}: ${titles(also)}.\n`]),
       ...(replay === undefined ? [] : [`again: ${replay}\n`]),
       ...(replay === undefined || !hasRoom ? [] : this.#explainLine(first.trace, found, files)),
+      ...(recheck === undefined ? [] : [`only this configuration: ${recheck}\n`]),
       ...listed.map((run) => otherRunLine(run, titles(run.names), files)),
       ...(known.length === 0 ? [] : [`Expected without the bug, too: violations of ${titles(known)}.\n`]),
     ]
     const text = fitToWidth(lines.join(''), this.style)
     this.#linesAfterDiagram += lineCount(text)
     return diagram + text
+  }
+
+  #reservedLines({ target, properties }: TargetFindings): number {
+    const isOpenLemma = this.#bails && properties.some(({ name, lemma }) => name === this.#drawn && lemma)
+    return reservedLines(target) + Number(this.#recheck !== undefined) + (isOpenLemma ? OPEN_LEMMA_LINES : 0)
   }
 
   #explainLine(trace: Trace, found: TargetFindings, files: Files): string[] {

@@ -8,7 +8,7 @@ import {
 } from '../../runner/exhaust/index.js'
 import { hasOnlyScripts } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
-import { isVerbose } from '../../runner/platform/index.js'
+import { faultlineCommand, isVerbose } from '../../runner/platform/index.js'
 import type { RunSummary } from '../../runner/summary/index.js'
 import { changeLines } from './change-text.js'
 import { secondSearchText } from './changed-scope-text.js'
@@ -16,6 +16,7 @@ import { CounterexamplePrinter, runsToDraw } from './counterexample-text.js'
 import { wrappedLine } from './coverage-text.js'
 import { briefLines, findingText, searchExtent, stateSpaceLines, statisticsText } from './exhaust-text.js'
 import { extentLines } from './extent-text.js'
+import { openLemmaLines } from './open-lemmas.js'
 import { saidAbove } from './said-above.js'
 import { scriptRuns, scriptsText } from './script-text.js'
 import { hasOnlyCounterexamples, hasUnfinished, isSoleFailure, soleFailureText } from './sole-failure.js'
@@ -57,7 +58,11 @@ function searchText(
   concludes: boolean,
 ): string {
   const { target, properties } = outcome
-  const printer = new CounterexamplePrinter(style, { hasTable: true })
+  const { argv = [] } = context
+  const bails = argv.includes('--bail')
+  const withoutBail = (): string => faultlineCommand(...argv.filter((word) => word !== '--bail'))
+  const openLemmas = linesText(summary && bails ? openLemmaLines([outcome], summary, withoutBail) : [])
+  const printer = new CounterexamplePrinter(style, { hasTable: true, bails })
   const diagram = printer.next(flags.quiet ? [] : runsToDraw(outcome), outcome, context.files)
   const { drawn } = printer
   const scripts = flags.quiet ? '' : scriptsText(scriptRuns(outcome, hasOnlyScripts(target)), style)
@@ -78,7 +83,7 @@ function searchText(
       warnings,
       others: others.length === 0 ? undefined : 'properties',
       isCutShort: hasUnfinished(outcome),
-      conclude: (notes) => (concludes ? briefClosingText(summary, style, notes) : textOf(notes)),
+      conclude: (notes) => (concludes ? briefClosingText(summary, style, notes) + openLemmas : textOf(notes)),
     })
     return `${diagram}${ending}`.replace(/\n+$/, '\n')
   }
@@ -91,7 +96,7 @@ function searchText(
     ...(isVerbose() ? [style.colors.dim(`  ${statisticsText(outcome, style)}`)] : []),
     ...(flags.quiet ? [] : space.flatMap((line) => wrappedLine(line, style))),
   ]
-  const closing = summary && concludes ? closingText(summary, style) : ''
+  const closing = summary && concludes ? closingText(summary, style) + openLemmas : ''
   return [diagram, scripts, textOf(table), textOf(scope), warnings, closing].filter((text) => text !== '').join('\n')
 }
 

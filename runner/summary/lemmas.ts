@@ -48,15 +48,13 @@ export function concludeLemmas(results: readonly TargetResult[], basis: Basis): 
     properties.filter((each) => !each.lemma && (each.verdict === 'unknown' || each.inherited?.status === 'unknown')),
   ).length
   if (proved + passed + unknown === 0) return undefined
-  const suites = [...new Set(configs.map(({ target }) => target.suite))]
-  const waivers = suites.flatMap(
-    (suite) =>
-      waiverFor(
-        configs.filter(({ target }) => target.suite === suite),
-        basis,
-      ) ?? [],
-  )
-  return { contract: { proved, passed, unknown }, waivers }
+  return { contract: { proved, passed, unknown }, waivers: lemmaWaivers(configs, basis) }
+}
+
+/** One waiver for each suite that has violated a lemma, and can be edited. */
+export function lemmaWaivers(results: readonly TargetResult[], basis: Basis): LemmaWaiver[] {
+  const configs = results.filter(({ target }) => target.caughtBy === null)
+  return [...Map.groupBy(configs, ({ target }) => target.suite).values()].flatMap((own) => waiverFor(own, basis) ?? [])
 }
 
 const DEFAULT_REASON = 'does not apply to this design'
