@@ -28,6 +28,7 @@ import { type ExhaustOutcome, exhaustOutcomeOf } from './outcome.js'
 import type { SearchPlan } from './plan.js'
 import { type SearchResult, searchTarget } from './search.js'
 import { checkStreamsByDefault } from './streams.js'
+import { withdrawUntestedRepairs } from './untested-repairs.js'
 
 type ProgressListener = (report: SearchReport) => void
 
@@ -84,6 +85,7 @@ const exhaustPhases = (plan: SearchPlan, onProgress: ProgressListener): SharedPh
   afterSearch(['complete'], searchLaterHorizons),
   afterSearch(['complete'], unlessContractIsBroken(checkStreamsByDefault)),
   compareInherited,
+  afterSearch(['states', 'depth'], { run: (state) => withdrawUntestedRepairs(state, searchOf(state).result!.report!) }),
   shrinkFindings(),
   finishDirectRuns,
   addDirectDoubts,

@@ -6,6 +6,7 @@
 import { isLiveness } from '../../../kernel/base/property-kinds/index.js'
 import { modelKind, type System } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
+import type { SearchLimits, SearchOrder } from '../../exhaustive/index.js'
 import { searchOf } from '../../exhaustive/sound-search.js'
 import { Sampler } from '../../random/sample/sampler.js'
 import type { BaseModel } from './base-model.js'
@@ -21,18 +22,29 @@ export function isViolatedByBase(
   property: AnyProperty,
   { states, shouldStop }: BaseSearchLimits,
 ): boolean {
-  const protocol = base.protocolFor(changed)
-  const { hasNetwork } = modelKind(protocol)
-  const sampler = new Sampler(protocol, [], base.optionsFor(changed))
+  const sampler = new Sampler(base.protocolFor(changed), [], base.optionsFor(changed))
   const findViolation = violationFinder(sampler.judge, property)
   for (let index = 0; index < RUNS.count && !shouldStop(); index++) {
     const found = findViolation(sampler.runAt(RUNS.seed, index, RUNS.depth))
     // A stall does not prove a violation, so it cannot support the claim of a gain.
     if (found !== undefined && found.type !== 'stall') return true
   }
+  return isRefutedBySearch(base, changed, property, { limits: { states } }, shouldStop)
+}
+
+/** Whether one search of the base, in the scenario of `changed`, finds a violation of the property. Throws `ModelError`. */
+export function isRefutedBySearch(
+  base: BaseModel,
+  changed: System,
+  property: AnyProperty,
+  extent: { readonly limits: SearchLimits; readonly order?: SearchOrder },
+  shouldStop: () => boolean,
+): boolean {
+  const protocol = base.protocolFor(changed)
+  const { hasNetwork } = modelKind(protocol)
   const search = searchOf(protocol, [property], {
     system: hasNetwork ? base.optionsFor(changed) : { config: changed.cluster.config },
-    limits: { states },
+    ...extent,
     reductions: { obsolete: hasNetwork && !isLiveness(property) },
   })
   try {
