@@ -1,7 +1,6 @@
 /** Checks one level: decides it and builds minimised evidence. */
 
 import { explainViolation } from '../explain-violation.js'
-import { sameValue, type Value } from '../history/index.js'
 import type { CheckResult, Limits, ReportingLimits } from '../verdict.js'
 import { decide, refutableRule } from './decide.js'
 import { refuteEveryValue } from './every-value.js'
@@ -28,13 +27,14 @@ import {
   type LevelRule,
   ruleOf,
 } from './levels/index.js'
-import { notesOnFlaw, ONE_CASE } from './notes.js'
+import { notesOnFlaw, ONE_CASE, ONLY_COMMITTED } from './notes.js'
 import {
   type Flaw,
   finalWriteAfter,
   type Observations,
   observeItems,
   type TransactionHistory,
+  withCommittedElementsOnly,
 } from './observations/index.js'
 import { vacuityOfReads } from './vacuity.js'
 
@@ -42,7 +42,10 @@ export type IsolationResult = CheckResult<IsolationEvidence>
 
 /** An algorithm's decision, or a flaw that refutes the level directly. */
 export type LevelResult = (Decision | { readonly verdict: 'flawed'; readonly flaw: Flaw }) & {
-  /** If the level fails whatever some unknown writes were: the case to which the nodes or the flaw refer. */
+  /**
+   * The history to which the nodes or the flaw refer, if it is not the checked one: one case of some unknown writes, all of which
+   * fail, or for read uncommitted the lists with only their committed elements.
+   */
   readonly supposed?: Observations
 }
 
@@ -55,7 +58,9 @@ export function decideLevel(seen: Observations, rule: LevelRule, limits: Limits,
     return { verdict: 'unknown', reason: `${rule.level} needs real-time order, which this history does not record` }
   const flaw = refutingFlaw(seen, rule)
   if (flaw !== undefined) return { verdict: 'flawed', flaw }
-  const decision = decided ?? decide(seen, rule, limits)
+  const view = rule.base === 'read-uncommitted' ? withCommittedElementsOnly(seen) : seen
+  const decision = view === seen ? (decided ?? decide(seen, rule, limits)) : decideLevel(view, rule, limits)
+  if (view !== seen && isRefutation(decision)) return { ...decision, supposed: view }
   if (decision.verdict !== 'valid' || seen.incomplete === undefined) return decision
   const { reason, complete, uncertain } = seen.incomplete
   const whole = complete && decideLevel(complete(), rule, limits)
@@ -115,7 +120,11 @@ function explainRefutation(
       ? flawEvidence(supposed ?? seen, rule, decision.flaw)
       : evidenceOf(supposed ?? seen, rule, decision.nodes, limits)
   const notes =
-    supposed !== undefined ? [ONE_CASE] : decision.verdict === 'flawed' ? notesOnFlaw(seen, decision.flaw) : []
+    supposed !== undefined
+      ? [rule.base === 'read-uncommitted' ? ONLY_COMMITTED : ONE_CASE]
+      : decision.verdict === 'flawed'
+        ? notesOnFlaw(seen, decision.flaw)
+        : []
   const evidence = notes.length === 0 ? found : { ...found, notes }
   const algorithm = decision.verdict === 'flawed' ? 'reads one by one' : decision.algorithm
   return { verdict: 'invalid', reason: reasonOf(evidence), evidence, algorithm }
@@ -125,12 +134,10 @@ function explainRefutation(
 function evidenceOf(seen: Observations, rule: LevelRule, nodes: readonly number[], limits: Limits): IsolationEvidence {
   const { shouldStop = () => false } = limits
   const { history } = seen
-  const contradicted = rule.base === 'read-uncommitted' ? contradictedKeys(seen) : []
-  const certain = contradicted.length === 0 ? certainEvidence(seen, refutableRule(seen, rule), shouldStop) : undefined
+  const certain = certainEvidence(seen, refutableRule(seen, rule), shouldStop)
   if (certain !== undefined) return { ...certain, definition: rule.definition }
   const transactions = findNearbyRefutation(seen, rule, nodes, limits).map((node) => seen.transactionOf[node]!)
-  const isInvalid = (smaller: TransactionHistory) =>
-    isRefuted(smaller, rule, { shouldStop }) && contradicted.every((key) => showsNoOrder(smaller, key))
+  const isInvalid = (smaller: TransactionHistory) => isRefuted(smaller, rule, { shouldStop })
   const part = minimise(history, transactions, isInvalid, shouldStop)
   const observed = observeItems(part.history)
   const base = { type: 'isolation', level: rule.level, definition: rule.definition } as const
@@ -147,18 +154,6 @@ function evidenceOf(seen: Observations, rule: LevelRule, nodes: readonly number[
     contradiction,
     ...partitionCore(core.transactions, contradiction),
   }
-}
-
-/** Returns the keys with incompatible list reads. Read uncommitted allows these, but infers no order from them. */
-function contradictedKeys({ keys, isContradicted }: Observations): readonly Value[] {
-  return keys.filter((_, key) => isContradicted[key] === 1)
-}
-
-/** Guards shrinking: dropping one of two incompatible lists must not make the other an authority on the order. */
-function showsNoOrder(part: TransactionHistory, name: Value): boolean {
-  const { keys, isContradicted, chainStart } = observeItems(part)
-  const key = keys.findIndex((other) => sameValue(other, name))
-  return key < 0 || isContradicted[key] === 1 || chainStart[key] === chainStart[key + 1]
 }
 
 /** Separates the transactions that the proof references from those that only supply list elements. */

@@ -5,6 +5,9 @@ import type { Flaw, Observations } from './observations/index.js'
 export const ONE_CASE =
   'The history does not show what its indeterminate transactions wrote. Every possible value was tried, and the level fails for each; this is one of those cases.'
 
+export const ONLY_COMMITTED =
+  'The lists are shown without the elements of transactions that failed or timed out, since this level allows a read of those.'
+
 export function notesOnFlaw({ history }: Observations, { name, refutes, value }: Flaw): readonly string[] {
   // A history without real time has no invocations to repeat.
   if (

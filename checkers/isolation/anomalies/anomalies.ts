@@ -126,7 +126,7 @@ export function findAnomalies(observations: Observations, options: AnomalyOption
     anomalies.push({
       name: `${isG2 ? 'G2' : name}${form}` as AnomalyName,
       count,
-      refutes: weakestRefutedLevel(cycle, example.edges),
+      refutes: weakestRefutedLevel(observations, cycle, example.edges),
       example,
     })
   }
@@ -174,9 +174,12 @@ function lostUpdateAnomalies(observations: Observations): Anomaly[] {
 const orders: Readonly<Record<CycleForm, ExtraOrder>> = { '': 'none', '-process': 'session', '-realtime': 'real-time' }
 
 /** Returns the weakest level that the cycle violates; the first listed if several are incomparable. */
-function weakestRefutedLevel({ form }: FoundCycle, edges: readonly Edge[]): IsolationLevel {
+function weakestRefutedLevel({ history }: Observations, { form }: FoundCycle, edges: readonly Edge[]): IsolationLevel {
+  // That a write was read shows its transaction to have committed only from read committed on.
+  const hasUnknownWriter = edges.some(({ from }) => history.transactions[from]!.status !== 'committed')
   return isolationLevels.find((level) => {
     const rule = ruleOf(level, 'adya')
+    if (hasUnknownWriter && rule.base === 'read-uncommitted') return false
     return rule.order === orders[form] && cycleRefutes(edges, rule)
   })!
 }

@@ -31,9 +31,7 @@ describe('removing transactions or steps never makes a valid history invalid', (
     let [kept, lost] = [0, 0]
     for (let i = 0; i < HISTORIES; i += 1) {
       const history = histories.next().value
-      // Read uncommitted infers no order from incompatible lists, but would after one is removed (see judge.ts).
-      const hasOrders = observe(history).flawCounts.get('incompatible-order') === undefined
-      const good = isGood(history).map((was, at) => was && (hasOrders || rules[at]!.base !== 'read-uncommitted'))
+      const good = isGood(history)
       minimise(
         history,
         chance.percent(50) ? all(history) : all(history).filter(() => chance.percent(60)),

@@ -7,6 +7,7 @@
  * then `observe.ts`.
  */
 export { readsByKey, startOffsetsOf, writersByKey } from './by-key.js'
+export { withCommittedElementsOnly } from './committed-lists.js'
 export type { AccessAt, Flaw, FlawName } from './flaws.js'
 export { AMBIGUOUS_WRITER, INITIAL, NEVER, NONE, type Observations, type TransactionHistory } from './observations.js'
 export { observe } from './observe.js'

@@ -91,11 +91,18 @@ function isSameForeign(columns: Columns, before: number, list: readonly Value[],
 function checkPrefix({ columns, longest, flaws }: ListContext, step: number, list: readonly Value[]): boolean {
   const k = columns.key[step]!
   if (list.length === 0) return true
-  if (sharedPrefix(list, listOf(columns, longest.step[k]!)) === list.length) return true
+  const longestList = listOf(columns, longest.step[k]!)
+  const shared = sharedPrefix(list, longestList)
+  if (shared === list.length) return true
   longest.isContradicted[k] = 1
+  // No abort can explain that two committed elements have the same place. `committed-lists.ts` finds the other such forks.
+  const isCommittedFork = [list[shared]!, longestList[shared]!].every((element) => {
+    const append = longest.appendOf(k, element)
+    return append !== NO_STEP && columns.status[columns.transaction[append]!] === COMMITTED
+  })
   flaws.add({
     name: 'incompatible-order',
-    refutes: 'read-committed',
+    refutes: isCommittedFork ? 'read-uncommitted' : 'read-committed',
     key: columns.keys.values[k]!,
     value: list as Value,
     accesses: [columns.at(step), columns.at(longest.step[k]!)],

@@ -250,7 +250,7 @@ test.each<[string, Written[], string[]]>([
   [
     'two lists contradict each other',
     [[['a', 'x', 1]], [['a', 'x', 2]], [['r', 'x', [1, 2]]], [['r', 'x', [2]]]],
-    ['incompatible-order read-committed 3.0,2.0'],
+    ['incompatible-order read-uncommitted 3.0,2.0'],
   ],
   [
     'one key is read twice, with two lists',

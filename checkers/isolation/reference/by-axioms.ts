@@ -13,9 +13,9 @@ import { type Condition, conditionOf, type Definition, type Level } from './leve
 
 /** Whether the level holds. Without timing data, real-time levels check only session order. */
 export function holdsByAxioms(history: RecordedTransactions, level: Level, definition: Definition): boolean {
-  const facts = factsOf(history)
   const condition = conditionOf(level, definition)
   const { kind } = condition
+  const facts = factsOf(history, kind === 'uncommitted')
   if (facts.refutedFrom === 'read-uncommitted') return false
   if (kind === 'uncommitted') return new CommitOrderSearch(facts, condition, []).exist()
   if (facts.refutedFrom === 'read-committed') return false

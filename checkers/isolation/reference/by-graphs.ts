@@ -15,8 +15,8 @@ type Relation = readonly number[]
 
 /** Whether the level holds. Without timing data, real-time levels check only session order. */
 export function holdsByGraphs(history: RecordedTransactions, level: Level, definition: Definition): boolean {
-  const facts = factsOf(history)
   const { kind, order } = conditionOf(level, definition)
+  const facts = factsOf(history, kind === 'uncommitted')
   if (facts.refutedFrom === 'read-uncommitted' || (facts.refutedFrom && kind !== 'uncommitted')) return false
   const S = order === 'none' ? emptyRelation(facts) : order === 'session' ? facts.session : facts.sessionAndTime
   const reads = kind === 'uncommitted' ? [] : facts.reads

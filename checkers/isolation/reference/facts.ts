@@ -48,9 +48,13 @@ type Access = Transaction['accesses'][number]
 
 const cache = new WeakMap<RecordedTransactions, HistoryFacts>()
 
-/** @throws Error for a malformed history, such as one with a duplicate append */
-export function factsOf(history: RecordedTransactions): HistoryFacts {
-  return cache.getOrInsertComputed(history, () => new FactCollector(history).facts())
+/**
+ * With `allowsDirtyReads`, a list shows only the order of its committed elements, and not that their writers committed.
+ * @throws Error for a malformed history, such as one with a duplicate append
+ */
+export function factsOf(history: RecordedTransactions, allowsDirtyReads = false): HistoryFacts {
+  if (allowsDirtyReads) return new FactCollector(history, true).facts()
+  return cache.getOrInsertComputed(history, () => new FactCollector(history, false).facts())
 }
 
 class FactCollector {
@@ -62,7 +66,10 @@ class FactCollector {
   private readonly transactions: readonly (Transaction | undefined)[]
   private refutedFrom: HistoryFacts['refutedFrom']
 
-  constructor(private readonly history: RecordedTransactions) {
+  constructor(
+    private readonly history: RecordedTransactions,
+    private readonly allowsDirtyReads: boolean,
+  ) {
     this.transactions = [undefined, ...history.transactions]
   }
 
@@ -72,7 +79,8 @@ class FactCollector {
     for (const [by, transaction] of transactions.entries())
       if (transaction?.status === 'committed') this.addReads(by, transaction)
     const isLists = history.type === 'list-append'
-    if (isLists && this.lists.some((lists) => !arePrefixes(lists))) this.refute('read-committed')
+    if (isLists && this.lists.some((lists) => !arePrefixes(lists)))
+      this.refute(this.allowsDirtyReads ? 'read-uncommitted' : 'read-committed')
     const session = this.rows((a, b, [i, j]) => a.session === b.session && i < j)
     const time = this.rows((a, b) => a.status === 'committed' && a.completed! < b.invoked!)
     return {
@@ -166,7 +174,9 @@ class FactCollector {
   private addList(reader: number, key: number, value: Value, own: readonly Access[]): void {
     if (value !== null && !Array.isArray(value)) throw new Error(`No list: ${valueKey(value)}`)
     const list = ((value ?? []) as readonly Value[]).map(valueKey)
-    this.lists[key]!.push(list)
+    const isCommitted = (element: string) =>
+      this.writes[key]!.get(element)?.some(({ by }) => this.statusOf(by) === 'committed')
+    this.lists[key]!.push(this.allowsDirtyReads ? list.filter(isCommitted) : list)
     const foreign = list.slice(0, Math.max(0, list.length - own.length))
     const tail = list.slice(foreign.length)
     const isOwnTail = tail.length === own.length && tail.every((e, i) => e === valueKey(own[i]!.value ?? null))

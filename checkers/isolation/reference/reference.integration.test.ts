@@ -123,7 +123,8 @@ describe('flaws, and the levels that still hold', () => {
     ['appends interleaved with those of another transaction', 's0: a x 1, a x 3\ns1: a x 2\ns2: r x [1 2 3]', []],
     ['appends in the wrong order', 's0: a x 1, a x 2\ns1: a x 3\ns2: r x [2 1 3]', ['read-uncommitted']],
     ['an append that was lost', 's0: a x 1, a x 2\ns1: r x [2]', ['read-uncommitted']],
-    ['lists with incompatible prefixes', 's0: a x 1\ns1: a x 2\ns2: r x [1]\ns2: r x [2]', ['read-uncommitted']],
+    ['lists with incompatible prefixes', 's0: a x 1\ns1: a x 2\ns2: r x [1]\ns2: r x [2]', []],
+    ['lists that an abort tells apart', 's0: a x 1\ns1 aborted: a x 2\ns2: r x [1]\ns2: r x [2]', ['read-uncommitted']],
   ])('%s', (_, text, levels) => {
     expect(levelsOf(text, 'adya')).toEqual(levels)
     expect(levelsOf(text, 'biswas-enea')).toEqual(levels)

@@ -169,20 +169,19 @@ export class Oracle {
     })
   }
 
-  /** PL-1: the appends to each key follow the commit order. Lists that contradict each other show no order. */
+  /** PL-1: the appends to each key follow the commit order. Elements of a transaction outside it are dirty, and show no order. */
   #ordersAppends(order: Transactions): boolean {
     const reads = this.#isLists ? this.#allReads() : []
     return reads.every((read) => {
-      const list = listOf(read)
-      const writerOf = (element: Value) =>
-        this.history.find(({ steps }) => valuesWritten(steps, read.key).includes(element))!
-      const shown = list.map(writerOf).filter(({ outcome }) => outcome !== 'fail')
-      if (!shown.every((writer) => order.includes(writer))) return false
-      if (!reads.every((other) => other.key !== read.key || isPrefix(listOf(other), list))) return true
+      const writerOf = (element: Value) => order.find(({ steps }) => valuesWritten(steps, read.key).includes(element))
+      const committedOf = (each: Read) => listOf(each).filter(writerOf)
+      const list = committedOf(read)
+      const others = reads.filter(({ key }) => key === read.key).map(committedOf)
+      if (!others.every((other) => isPrefix(other, list) || isPrefix(list, other))) return false
       const later = order.filter(({ steps }) =>
         valuesWritten(steps, read.key).some((element) => !list.includes(element)),
       )
-      const ranks = [...shown, ...later].map((writer) => order.indexOf(writer))
+      const ranks = [...list.map(writerOf), ...later].map((writer) => order.indexOf(writer!))
       return ranks.every((rank, i) => i === 0 || ranks[i - 1]! <= rank)
     })
   }
