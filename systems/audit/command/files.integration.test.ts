@@ -2,10 +2,10 @@ import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { expect, it, onTestFinished } from 'vitest'
-import { composeService, type TestFiles } from '../../../test/audit-inputs.js'
+import { composeService } from '../../../test/audit-inputs.js'
 import { type AuditPlan, auditPlan } from './plan.js'
 
-function writeFolder(files: TestFiles): string {
+function writeFolder(files: Readonly<Record<string, string | Buffer>>): string {
   const folder = mkdtempSync(join(tmpdir(), 'audit-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   for (const [name, text] of Object.entries(files)) {
@@ -66,6 +66,55 @@ it.each([
   const { subjects, skipped } = plan(writeFolder({ ...composeService('mysql', line), [name]: 'a\n'.repeat(100_001) }))
   expect(subjects.map(({ undecided }) => 'survives-restart' in undecided)).toEqual([isUndecided])
   expect(skipped).toMatchObject([{ isUnreadable: true }])
+})
+
+const SERVER = { 'orders/postgresql.conf': 'fsync = on' }
+const PADDING = '-- filler\n'.repeat(100_001)
+
+it.each([
+  ['Latin-1', (text: string) => Buffer.from(text, 'latin1')],
+  ['UTF-8 with a mark', (text: string) => Buffer.from(`\ufeff${text}`)],
+  ['UTF-16', (text: string) => Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le')],
+  ['UTF-16, big-endian', (text: string) => Buffer.from(`\ufeff${text}`, 'utf16le').swap16()],
+])('reads a file in %s, in a folder and by its name', (_, encode) => {
+  const folder = writeFolder({
+    'postgresql.conf': encode('fsync = off # Réglages\n# Größe\nsynchronous_commit = off\n'),
+  })
+  for (const { subjects } of [plan(folder), plan(folder, 'postgresql.conf')])
+    expect(subjects[0]!.setup.values).toMatchObject({ fsync: 'off', synchronous_commit: 'off' })
+})
+
+it.each([
+  ['init.sql', `${PADDING}ALTER SYSTEM SET synchronous_commit = off;`, true],
+  ['init.sql', `${PADDING}ALTER SYSTEM SET fsync TO off;`, true],
+  ['init.sql', `${PADDING}CREATE UNLOGGED TABLE orders (id int);`, true],
+  ['init.sql', Buffer.from('ALTER SYSTEM SET fsync = off;', 'utf16le'), true],
+  ['values.yaml', 'a: [\nsynchronous_commit: off', true],
+  ['init.sql', `${PADDING}-- fsync = off\nINSERT INTO notes VALUES ('fsync is slow');`, false],
+  ['values.yaml', 'a: [', false],
+])('a skipped %s rules out a pass only if it could break the promise (%#)', (name, text, isRuledOut) => {
+  const { subjects, skipped } = plan(writeFolder({ ...SERVER, [name]: text }))
+  expect(skipped).toMatchObject([{ isUnreadable: true }])
+  expect(subjects.map(({ hazards }) => hazards['survives-restart']?.[0]?.includes(name) ?? false)).toEqual([isRuledOut])
+})
+
+it('a file that cannot even be searched rules out every pass, until it is excluded', () => {
+  const folder = writeFolder(SERVER)
+  symlinkSync(join(folder, 'missing'), join(folder, 'tuning.sql'))
+  const hazardsWith = (exclude: string[]) =>
+    auditPlan([folder], { assume: [], workers: 1, exclude }).subjects[0]!.hazards
+  expect(Object.keys(hazardsWith([]))).toEqual(plan(folder).subjects[0]!.setup.system.promises.map(({ name }) => name))
+  expect(hazardsWith(['tuning.sql'])).toEqual({})
+})
+
+it.each([
+  ['billing/postgresql.conf', '', 'postgresql'],
+  ['compose.yml', 'services:\n  cache:\n    image: redis:7', 'redis'],
+  ['application.properties', 'spring.kafka.producer.acks=1', 'kafka'],
+])('a skipped %s is an undecided subject of its own', (name, text, system) => {
+  const { subjects } = plan(writeFolder({ ...SERVER, [name]: `${'#\n'.repeat(100_001)}${text}` }))
+  const undecided = subjects.filter((each) => Object.keys(each.undecided).length > 0 && each.server?.endsWith(name))
+  expect([subjects.length, undecided.map(({ setup }) => setup.system.name)]).toEqual([2, [system]])
 })
 
 const ALIASES = Array.from({ length: 30 }, (_, i) => `a${i + 1}: &a${i + 1} [*a${i}, *a${i}]`).join('\n')

@@ -33,7 +33,7 @@ export function auditPlan(words: readonly string[], flags: AuditFlags): AuditPla
   try {
     const isExcluded = createExclusion(flags.exclude ?? [], paths)
     const loaded = loadAuditFiles(paths, isExcluded)
-    const options = { system, version, assumed, isExcluded, load: loadReferencedFiles }
+    const options = { system, version, assumed, isExcluded, load: loadReferencedFiles, unread: loaded.unread }
     const isEmpty = paths.length > 0 && loaded.files.length === 0
     const { subjects, skipped } = isEmpty ? { subjects: [], skipped: [] } : readSubjects(systems, loaded.files, options)
     expectKnownPromises([...(required ?? []), ...(flags.show === undefined ? [] : [flags.show])], subjects)

@@ -1,6 +1,5 @@
 /** From files to audit subjects. Fails closed: input that was not understood is an error or makes promises undecided. */
 import { noSuchName } from '../../../kernel/base/index.js'
-import { isNamedAfterProduct } from '../deploy/main-process.js'
 import { splitIntoUnits } from '../deploy/split.js'
 import type { ConfigUnit } from '../deploy/unit.js'
 import { noteAt } from '../files/entry.js'
@@ -13,6 +12,7 @@ import type { AuditSubject, Setup, SkippedFile } from '../subject.js'
 import type { AnySystem, SettingsFile } from '../system.js'
 import { type FileReading, readUnits, scanFiles } from './collect.js'
 import { type ConfigPart, createPart, indexSettingNames, nameServer } from './reader.js'
+import { isNamedAfterServer, SkippedFiles, type UnreadFile } from './skipped-files.js'
 import { buildSubjects } from './subjects.js'
 
 export interface SubjectOptions {
@@ -24,6 +24,8 @@ export interface SubjectOptions {
   readonly isExcluded?: (server: string) => boolean
   /** Opens files that the inputs include or mount. */
   readonly load?: SettingsLoader
+  /** The files of a folder that could not be loaded. */
+  readonly unread?: readonly UnreadFile[]
 }
 
 export interface AuditInput {
@@ -89,7 +91,18 @@ class InputReader {
     const { version, assumed = {} } = options
     this.#checkNamedFiles()
     const isFolder = files.inputs.length > 0 && files.inputs.every(({ file }) => files.isDiscovered(file))
-    const all = this.#candidates.map((system) => ({ system, parts: this.#collect(system) }))
+    // Recovering from an invalid file may skip it, so the skipped files are known only afterwards.
+    const readable = this.#candidates.map((system) => ({ system, parts: this.#partsOf(system) }))
+    const unparsed = [...this.#syntaxErrors].map(([file, { message }]) => ({
+      file,
+      reason: message,
+      readText: () => files.get(file)?.text,
+    }))
+    const skippedFiles = new SkippedFiles(this.#candidates, [...unparsed, ...(options.unread ?? [])], assumed)
+    const all = readable.map(({ system, parts }) => ({
+      system,
+      parts: this.#withoutExcluded([...parts, ...skippedFiles.serversOf(system, parts)]),
+    }))
     const having = (test: (part: ConfigPart) => boolean): typeof all =>
       all.filter(({ parts }) => parts.some((part) => part.role !== 'ignored' && test(part)))
     const certain = files.inputs.length === 0 && options.system ? all : having(({ isIncidental }) => !isIncidental)
@@ -104,9 +117,11 @@ class InputReader {
         }),
       )
     const isDetected = options.system === undefined
-    const subjects = found.flatMap(({ system, parts }) =>
-      buildSubjects(parts, { system, version, assumed, files, isDetected, isOnlySystem: found.length === 1 }),
-    )
+    const subjects = found
+      .flatMap(({ system, parts }) =>
+        buildSubjects(parts, { system, version, assumed, files, isDetected, isOnlySystem: found.length === 1 }),
+      )
+      .map((subject) => skippedFiles.withHazards(subject))
     const used = new Set(subjects.flatMap((subject) => subject.files))
     const skipped = files.inputs
       .filter((source) => !used.has(source.file) && !files.included.has(source))
@@ -144,12 +159,14 @@ class InputReader {
     this.#readings.sort((a, b) => (order.get(a.source.file) ?? 0) - (order.get(b.source.file) ?? 0))
   }
 
-  #collect(system: AnySystem): ConfigPart[] {
-    const { files, options } = this
-    const parts = this.#readings
-      .filter((reading) => reading.system === system && !files.included.has(reading.source))
+  #partsOf(system: AnySystem): ConfigPart[] {
+    return this.#readings
+      .filter((reading) => reading.system === system && !this.files.included.has(reading.source))
       .flatMap(({ unit, error, parts: own }) => (error ? this.#recover(system, unit!, error) : own))
-    parts.push(...files.inputs.flatMap((source) => this.#findUnparsedServer(system, source)))
+  }
+
+  #withoutExcluded(parts: readonly ConfigPart[]): ConfigPart[] {
+    const { options } = this
     const excluded = parts.filter((part) => part.role === 'server' && options.isExcluded?.(nameServer(part)))
     this.#excluded.push(...excluded.map((part) => ({ file: nameServer(part), reason: 'excluded' })))
     // Each override file repeats the services of its base file that it does not change.
@@ -157,25 +174,11 @@ class InputReader {
     return [...distinct.values()].map(([part]) => part!).filter((part) => !excluded.includes(part))
   }
 
-  /** A template or an invalid manifest that names the image of a server leaves that server undecided. */
-  #findUnparsedServer(system: AnySystem, source: ConfigText): ConfigPart[] {
-    const unsupported = this.#syntaxErrors.get(source.file)?.message
-    if (unsupported === undefined || /^kind: (Cron)?Job|helm\.sh\/hook/m.test(source.text)) return []
-    const { profile } = readerOf(system)
-    // A placeholder such as `{{ .Values.redis.image }}` stands for the name of its section.
-    const text = source.text.replace(/\{\{(?:[^{}]*?\.(\w+)\.image\b)?[^{}]*\}\}/g, '$1')
-    const images = [...text.matchAll(/^[ -]*image: *["']?(?:\S*\/)?([\w-]+)/gm)]
-    const isServer = profile && images.some(([, image = '']) => isNamedAfterProduct(image, profile))
-    const rest = { scope: { kind: 'server', name: source.file }, title: system.title } as const
-    return isServer ? [createPart(source, 'server', [noteAt(source, { unsupported })], rest)] : []
-  }
-
   /** An invalid file in a folder is skipped, unless it is evidently a server's: that server is undecided. */
   #recover(system: AnySystem, unit: ConfigUnit, error: SettingsError): ConfigPart[] {
     const { name, text } = unit.source
-    const isNative = name.includes(system.name) && readerOf(system).profile?.configFile.test(name)
     const scope = unit.platform && { kind: 'server' as const, name: unit.name }
-    if (unit.type !== 'text' || isNative || /^!?include(dir)? .*\.co?nf/m.test(text))
+    if (unit.type !== 'text' || isNamedAfterServer(system, name) || /^!?include(dir)? .*\.co?nf/m.test(text))
       return [createPart(unit, 'server', [noteAt(unit, { unsupported: error.message })], { scope })]
     this.#syntaxErrors.set(unit.file, error)
     return []
