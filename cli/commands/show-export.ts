@@ -56,7 +56,12 @@ async function convertTrace(
   to: (typeof exportNames)[number],
 ): Promise<Exported> {
   if ('states' in trace) {
-    if (to === 'itf') return { text: `${JSON.stringify(maskData(trace), null, 1)}\n`, losses: [] }
+    if (to === 'itf') {
+      // Without the mark, the export could not be told from the other tool's own file, which must never be replaced.
+      const { '#meta': meta, ...rest } = maskData(trace)
+      const marked = { '#meta': { exportedBy: 'faultline', ...meta }, ...rest }
+      return { text: `${JSON.stringify(marked, null, 1)}\n`, losses: [] }
+    }
     const hint = 'write itf, or a page (`--html page.html`)'
     throw new UsageError(
       `expected itf, the format of states, for ${file}, got ${to}: a trace from another tool contains only states; ${hint}`,

@@ -1,7 +1,7 @@
 /** Writes the core of each invalid history to a history file of its own. */
 
 import { existsSync, readFileSync } from 'node:fs'
-import { basename, dirname, join, relative, resolve } from 'node:path'
+import { basename, join, relative, resolve } from 'node:path'
 import { holdsSecret } from '../../kernel/base/secrets/index.js'
 import { warn } from '../platform/environment.js'
 import { UsageError } from '../platform/errors.js'
@@ -80,19 +80,16 @@ function mustBeKept(file: string, history: string, text: string, inputs: readonl
   }
 }
 
-/**
- * Returns the history's path, unless it is in the current folder. A core that is rechecked keeps its original history.
- */
-function originOf(history: string): string | undefined {
+/** Returns the history's path. A core that is rechecked keeps its original history. */
+function originOf(history: string): string {
   // A merge may run where the histories are not.
-  if (/-core(-\d+)?\.jsonl$/.test(history) && existsSync(history)) return originIn(readFileSync(history, 'utf8'))
-  const path = relative('.', resolve(history))
-  return dirname(path) === '.' ? undefined : path
+  const isCore = /-core(-\d+)?\.jsonl$/.test(history) && existsSync(history)
+  return (isCore && originIn(readFileSync(history, 'utf8'))) || relative('.', resolve(history))
 }
 
-/** Adds `partOf` to the header line. Readers ignore header fields that they do not know. */
-function withOrigin(text: string, origin: string | undefined): string {
-  return origin === undefined ? text : text.replace('}\n', () => `,"partOf":${JSON.stringify(origin)}}\n`)
+/** Adds `partOf` to the header line, which marks the file as a core. Readers ignore header fields that they do not know. */
+function withOrigin(text: string, origin: string): string {
+  return text.replace('}\n', () => `,"partOf":${JSON.stringify(origin)}}\n`)
 }
 
 function originIn(text: string): string | undefined {

@@ -1,6 +1,7 @@
 /**
  * The kinds of file that Faultline writes, and how it recognises each by its content, never by its name. A file is replaced only by
- * an output of its own kind. Every pattern must go on matching what earlier releases wrote.
+ * an output of its own kind. Every pattern begins at the first line, and needs something there that no user and no other tool
+ * writes. It must go on matching what earlier releases wrote, unless that cannot be told from a file of the user's.
  */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
 import { statOf } from './file-status.js'
@@ -31,10 +32,11 @@ const OUTPUT_KINDS = {
       /^\(\?<host>.*\n\n(# .*\n)+?# lost: /,
       /^; faultline: .*\n; lost: /,
       /^<svg .*\n<!-- .*\n<!-- lost: /,
-      /^## .*\n<!-- lost: [^>]* -->\n$/s,
-      // ITF has a layout of ours: one for our traces, and one for those of other tools.
-      /^\{\n {2}"#meta": \{"format":"ITF","format-description":"[^"]*","source":/,
-      /^\{\n "(#meta|params|vars)": [[{]\n {2}"/,
+      // Markdown gets pasted into documents, so the first such comment must also end the file. `--ascii` escapes the quotes.
+      /^## [^\n]* (“|&#8220;)[^\n]*(”|&#8221;) \([^\n]+\) in \d+ steps?\n(?:(?!\n<!-- lost: |\n##? ).)*\n<!-- lost: [^>]* -->\n$/s,
+      // ITF lists what it omits in its `#meta`. For a trace of another tool it omits nothing, and has a mark instead.
+      /^\{\n {2}"#meta": \{"format":"ITF","format-description":"[^"]*","source":.*"lost":/,
+      /^\{\n "#meta": \{\n {2}"exportedBy": "faultline"/,
     ],
   },
   conversion: {
@@ -44,10 +46,10 @@ const OUTPUT_KINDS = {
       /^; faultline: keys are fields\n(?!; lost: )/,
     ],
   },
-  // A recording and a conversion may begin with a settings line too, but have these fields in it.
+  // A user's history may begin with a settings line too, but only that of a core names the history that it is part of.
   core: {
     noun: 'the core of a history',
-    patterns: [/^\{"process":"faultline","type":"info","f":"judge",(?!.*"(recording|convertedBy)":)/],
+    patterns: [/^\{"process":"faultline","type":"info","f":"judge",(?!.*"convertedBy":).*,"partOf":"/],
   },
   // It cannot be made again, so nothing replaces it.
   recording: { noun: 'a recording', patterns: [] },

@@ -89,7 +89,7 @@ test("the core's file records its semantics, so it is checked like the original 
     { verdict: 'invalid', checker: 'sequential', model: 'register', operations: 1 },
   ])
   expect(readFileSync(join(cwd, 'a', 'read-core.jsonl'), 'utf8').split('\n')[0]).toBe(
-    '{"process":"faultline","type":"info","f":"judge","value":{"model":"register","check":"sequential","initial":4}}',
+    '{"process":"faultline","type":"info","f":"judge","value":{"model":"register","check":"sequential","initial":4},"partOf":"read.jsonl"}',
   )
   await expectRefused(
     'history a/etcd-core.jsonl --model regster',
@@ -106,6 +106,16 @@ test('histories with the same name get separate cores, and a valid one gets none
   writeFileSync(join(cwd, 'good.jsonl'), lines(...call(0, 'write', 1), ...call(1, 'read', 1, null)))
   await quickly('history h.jsonl h.json good.jsonl --check linearizable --out cores --quiet', { cwd })
   expect(Object.keys(filesIn(join(cwd, 'cores')))).toEqual(['h-core-2.jsonl', 'h-core.jsonl'])
+})
+
+test("a core replaces its earlier self, but not a user's history that begins with a settings line", async () => {
+  const cwd = folder()
+  const bad = lines(...call(0, 'write', 1), ...call(1, 'read', 2, null))
+  const mine = `{"process":"faultline","type":"info","f":"judge","value":{"initial":0}}\n${bad}`
+  writeFileSync(join(cwd, 'h.jsonl'), bad)
+  writeFileSync(join(cwd, 'h-core.jsonl'), mine)
+  for (const _ of [1, 2]) await quickly('history h.jsonl --out . --quiet', { cwd })
+  expect(filesIn(cwd)).toEqual({ 'h.jsonl': bad, 'h-core.jsonl': mine, 'h-core-2.jsonl': expect.any(String) })
 })
 
 test('an unwritable default folder is a warning, and an unwritable --out is an error', async () => {

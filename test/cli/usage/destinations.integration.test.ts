@@ -120,6 +120,29 @@ test.each([
   await expectRefused(`${BUG} ${flag} theirs`, /already exists/, { cwd: projectOf({ theirs: text }) })
 })
 
+test('an export replaces no document that merely contains one, and no JSON that looks like ITF', async () => {
+  const cwd = projectOf({})
+  await quickly(`${BUG} --out out`, { cwd })
+  const show = `show ${Object.keys(filesIn(cwd))[0]} --export markdown`
+  const earlier = (await quickly(show, { cwd })).stdout
+  const inAscii = (await quickly(`${show} --ascii`, { cwd })).stdout
+  const documents = [
+    `## Postmortem\n\n${earlier}`,
+    `${earlier}\nMy notes.\n`,
+    `${earlier}\nMy notes.\n\n${earlier}`,
+    JSON.stringify({ vars: ['x'], states: [{ x: 1 }] }, null, 1),
+    JSON.stringify({ '#meta': { format: 'ITF' }, vars: [], states: [] }, null, 1),
+  ]
+  for (const text of documents) {
+    writeFileSync(join(cwd, 'mine'), text)
+    await expectRefused(`${show} --out mine`, /is not an export/, { cwd })
+  }
+  for (const text of [earlier, inAscii, earlier.replaceAll('\n', '\r\n')]) {
+    writeFileSync(join(cwd, 'mine'), text)
+    expect((await quickly(`${show} --out mine`, { cwd })).code).toBe(0)
+  }
+})
+
 test('files in a folder get other names than those of the user', async () => {
   const commands = [
     `${BUG} --report out --out out`,
