@@ -11,8 +11,8 @@ import type { Job } from '../runner/workers/messages.js'
 export interface JobWatch extends CheckObserver {
   /** Called after each job. It may return another answer. */
   readonly onAnswer?: (job: Job, answer: JobAnswer) => unknown
-  /** The check is interrupted once a job of this type has finished. */
-  readonly stopAfter?: Job['type'] | undefined
+  /** The check is interrupted once a job of this type, or one that passes this test, has finished. */
+  readonly stopAfter?: Job['type'] | ((job: Job) => boolean) | undefined
 }
 
 export function checkInProcess(
@@ -26,7 +26,7 @@ export function checkInProcess(
     createModelPool(1).use((pool) => {
       pool.intercept(async (job, execute) => {
         const answer = await execute()
-        if (job.type === stopAfter) interruption.abort()
+        if (typeof stopAfter === 'function' ? stopAfter(job) : job.type === stopAfter) interruption.abort()
         return (onAnswer?.(job, answer) as JobAnswer | undefined) ?? answer
       })
       return runCheck([protocolName(suite.protocol)], flags, pool, observer)

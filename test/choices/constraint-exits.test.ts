@@ -53,6 +53,17 @@ describe.each([
     expect([judge.failsAt(run, properties[0]!), enabled]).toEqual([4, []])
   })
 
+  test('is violated by any exit of a state, also after one that is harmless', () => {
+    const [Near, Far] = [() => ({ x: 4 }), () => ({ x: 9 })]
+    for (const actions of [
+      { Near, Far },
+      { Far, Near },
+    ]) {
+      expect(isFoundByRuns(upToThree(actions, limitedTo(5)))).toBe(true)
+      expect(isFoundByRuns(upToThree(actions, limitedTo(10)))).toBe(false)
+    }
+  })
+
   test('is violated in the state before the exit, for guided search', () => {
     const { properties, judge } = samplerOf(upToThree({ Jump: () => ({ x: 4 }) }, limitedTo(4)))
     const monitor = new Monitor(properties)

@@ -11,7 +11,9 @@ import { type AnyView, vocabulary } from '../../kernel/index.js'
 import { type InitEvent, implemented, inProcess } from '../../programs/implementation/index.js'
 import { keyValueStore, postgres } from '../../programs/simulation/index.js'
 import { type AnyProperty, always, type Suite, sometimes, suite } from '../../properties/index.js'
+import type { Job } from '../../runner/workers/messages.js'
 import { formatTrace, parseTrace, type Trace } from '../../traces/index.js'
+import { checkInProcess } from '../check-in-process.js'
 import { faultline, quickly } from '../cli/run.js'
 import { observe, projectWith, runShards } from '../cli/sharded.js'
 import { lastLineOf } from '../last-line.js'
@@ -40,6 +42,15 @@ const failureOf = async (subject: Suite, options: object = {}) =>
   (await check(subject, options)).targets[0]!.properties.find(({ verdict }) => verdict === 'invalid')
 
 const traceOf = async (subject: Suite): Promise<Trace> => (await check(subject)).traces[0]!
+
+test('a stop among the other streams leaves no pass, since a later one might fail', async () => {
+  const subject = program("return Math.random() < 2 ? 'good' : 'bad'")
+  const verdictIfStopped = async (isStopped: boolean) => {
+    const stopAfter = (job: Job): boolean => isStopped && 'target' in job && job.target.stream === 1
+    return (await checkInProcess(subject, { quick: true, workers: 1 }, { stopAfter })).outcomes[0]!.verdict
+  }
+  expect([await verdictIfStopped(false), await verdictIfStopped(true)]).toEqual(['valid', 'unknown'])
+})
 
 describe('a violation on another stream', () => {
   test.each([

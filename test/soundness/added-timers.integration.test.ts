@@ -188,6 +188,15 @@ describe.each(Object.entries(ENDLESS))('a flush that is %s without end', (_, flu
     expect(fallen.assumptions).toContainEqual({ kind: 'counted-timers', of: ['flush'] })
   })
 
+  test('has no required proof with the shared bound, unless that bound is stated', async () => {
+    const required = suite(buffering(flush), [isPlausible], { proved: ['retrying'] })
+    const options = { ...limits, config: 'retrying' }
+    expect((await exhaust(required, options)).properties).toMatchObject([
+      { verdict: 'unknown', cause: 'unproved', reason: expect.stringContaining('the added timers counted') },
+    ])
+    expect((await exhaust(required, { ...options, bounds: { timeout: 1 } })).verdict).toBe('valid')
+  })
+
   test('is proved by a check as a smaller scope', async () => {
     const endless = suite(buffering(flush), [isPlausible])
     const { targets } = await check(endless, { ...limits, runs: 20, guided: 0 })

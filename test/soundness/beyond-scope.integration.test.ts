@@ -55,6 +55,24 @@ test('a stop before the failure of a world is confirmed leaves no pass', async (
   expect(status).not.toBe('passed')
 })
 
+test('a model that throws only in a world has failed there, and no further world is tried', async () => {
+  const throwing = variant(counting, 'throwing', {
+    counter: {
+      invoke: {
+        add(state, { id }) {
+          if (state.total >= 3) throw new Error('overflow')
+          return next(state.set('total', state.total + 1), complete(id))
+        },
+      },
+    },
+  })
+  const isNatural = always<View>('is natural', ({ nodes }) => nodes.counter[0]!.total >= 0)
+  const { named, world } = await checkWith(suite(throwing, [isNatural]))
+  expect([named.verdict, named.worlds]).toEqual(['valid', undefined])
+  expect(world!.error!.message).toContain('overflow')
+  expect(world!.world).not.toHaveProperty('isUnconfirmed')
+})
+
 describe('a lemma that only a world violates', () => {
   test('fails the check', async () => {
     const { status, violated } = await checkWith(suite(counting, [staysSmall({ lemma: true }), missesFewerThan(4)]))
