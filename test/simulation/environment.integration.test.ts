@@ -111,3 +111,20 @@ describe('sources of nondeterminism', () => {
     expect(runMethod(sandbox, 'stack').value).toBe('Error: here\n    at main.mjs:16')
   })
 })
+
+test("nodes that take turns each keep their own copy of Node's classes", () => {
+  const sandbox = new Sandbox(
+    writeProgram({
+      'main.mjs': `
+        import { EventEmitter } from 'node:events'
+        const { signal } = new AbortController()
+        EventEmitter.defaultMaxListeners++
+        DOMException.starts = (DOMException.starts ?? 0) + 1
+        export const other = () => ({})
+        export const main = () => ({
+          read: () => [AbortSignal.any([signal]).aborted, EventEmitter.defaultMaxListeners, DOMException.starts],
+        })`,
+    }),
+  )
+  expect(runMethod(sandbox, 'read', ['main', 'other'])).toEqual({ value: [false, 11, 1], requests: [] })
+})

@@ -12,7 +12,7 @@ import { BINDINGS, createProcess, type Exports, type Library, REPLACED_MODULES }
 /** The public modules that run from Node's source, and so need no stand-ins. */
 export const SOURCE_MODULES = /^(events|stream|stream\/(promises|web))$/
 /** These hold no state of the program and are slow to evaluate, so all nodes share one copy. */
-const STATELESS = /^internal\/(assert|errors|fixed_queue|util|util\/types|validators|webidl)$/
+const STATELESS = /^internal\/(assert|errors|fixed_queue|util|util\/types|validators)$/
 
 /** Node's modules import many functions that they call only for features outside the simulation. */
 const withRefusals = (members: Exports, path: string): Exports =>
