@@ -5,7 +5,7 @@ import type { AnyProperty } from '../../properties/index.js'
 import type { Judge } from '../judging/judge.js'
 import { lookAhead } from '../liveness/progress/index.js'
 
-/** By the name of a property, how often a check has found that its suspected stall was none. */
+/** By the name of a property, how often a check has found that its suspected stall was none. `Infinity` ends its suspicions. */
 export type ClearedSuspicions = Readonly<Record<string, number>>
 
 /**
@@ -32,8 +32,7 @@ export class WorldProgress {
   ) {
     this.#properties = properties.filter((each): boolean => isLiveness(each) || isQuiescenceProperty(each))
     this.undecided = new Set(this.#properties)
-    const most = Math.max(0, ...this.#properties.map(({ name }) => cleared[name] ?? 0))
-    this.#steps = WALK_STEPS[most] ?? WALK_STEPS.at(-1)!
+    this.#steps = Math.max(WALK_STEPS[0]!, ...this.#properties.map(({ name }) => WALK_STEPS[cleared[name] ?? 0] ?? 0))
     this.reserve = WORK_PER_STEP * this.#steps
   }
 
@@ -47,7 +46,8 @@ export class WorldProgress {
     const limits = { steps: this.#steps, isSpent }
     for (const [property, outlook] of lookAhead(judge, this.#properties.filter(isSelected), run, limits)) {
       if (outlook === 'reaches') this.undecided.delete(property)
-      if (outlook === 'suspect' && (this.cleared[property.name] ?? 0) < WALK_STEPS.length) return property
+      const mayBeSuspected = (this.cleared[property.name] ?? 0) < WALK_STEPS.length
+      if (outlook === 'stalls' || (outlook === 'suspect' && mayBeSuspected)) return property
     }
     return undefined
   }

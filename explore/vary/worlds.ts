@@ -126,7 +126,7 @@ export class WorldChecker {
   ) {}
 
   check(request: WorldRequest): WorldResult {
-    const config = this.space.abbreviate(this.#generate(request))
+    const config = this.space.abbreviate(this.generate(request))
     // A violation of the contract says more than that of a lemma.
     const properties = this.#promisesIn(config).toSorted((a, b) => Number(a.lemma ?? false) - Number(b.lemma ?? false))
     const { constants, space } = this
@@ -152,7 +152,7 @@ export class WorldChecker {
     const worlds = new Worlds(this.space, this.constants, request.index)
     const isFailed = ({ name }: AnyProperty): boolean => (failure.property ?? name) === name
     const options = { depth: request.depth, cleared: request.cleared, hasBacklog: isBacklogRun(failure.path) }
-    return shrinkWorld(this.#generate(request), failure, {
+    return shrinkWorld(this.generate(request), failure, {
       smallerThan: (config) => [...worlds.shrink(config)].map(({ value }) => value),
       abbreviate: (config) => this.space.abbreviate(config),
       runsIn: (config, scales) =>
@@ -161,7 +161,8 @@ export class WorldChecker {
     })
   }
 
-  #generate({ seed, index }: WorldRequest): Config {
+  /** All fields of the world. */
+  generate({ seed, index }: WorldRequest): Config {
     return drawValues(new Worlds(this.space, this.constants, index), { seed, start: index, count: 1 })[0]!
   }
 

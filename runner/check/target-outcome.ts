@@ -52,6 +52,8 @@ export interface RaisedBoundsOutcome {
   readonly bounds: Readonly<Record<string, number>>
   /** Set if the runs were repeated with more nodes: the most that a cluster had. */
   readonly nodes?: number | undefined
+  /** What the guards saw happen, such as the change of a field. It clears their suspicions of the configuration. */
+  readonly facts?: readonly string[]
   /** Why it ended early, if it did. */
   readonly interrupted?: string | undefined
   /** The check of a failure that the shipped base has too. It has no bearing on the verdicts. */
@@ -70,6 +72,8 @@ export interface FailedWorld {
   readonly isSharedByBase?: true
   /** Set if the check did not show the failure again. Its properties are then `unknown`. */
   readonly isUnconfirmed?: true
+  /** Set, beside `isUnconfirmed`, if the check of the world never ended. */
+  readonly isUnfinished?: true
 }
 
 /** The generated worlds of a suite. */

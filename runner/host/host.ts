@@ -20,6 +20,8 @@ export interface RunnerHost {
     yield(): Promise<void>
     /** Throws an error with the code `ERR_SCRIPT_EXECUTION_TIMEOUT` after `timeoutMs`, if the host can interrupt code. */
     runWithTimeout<T>(action: () => T, timeoutMs: number): T
+    /** The CPU time of this thread so far. A host that cannot measure it gives the elapsed time. */
+    cpuMs(): number
   }
   /** All in bytes. */
   readonly memory: {

@@ -12,6 +12,10 @@ let caller: { readonly script: Script; readonly context: Context } | undefined
 
 const threads: RunnerHost['threads'] = {
   yield: () => setImmediate(),
+  cpuMs() {
+    const { user, system } = process.threadCpuUsage()
+    return (user + system) / 1000
+  },
   runWithTimeout<T>(action: () => T, timeoutMs: number): T {
     const vm = process.getBuiltinModule('node:vm')
     caller ??= { script: new vm.Script('action()'), context: vm.createContext() }

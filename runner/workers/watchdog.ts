@@ -1,4 +1,4 @@
-/** A hard time limit on synchronous user code. */
+/** Hard time limits on synchronous user code. */
 import { guardState } from '../../kernel/guards/index.js'
 import { currentHost } from '../host/index.js'
 
@@ -11,4 +11,36 @@ export function runWithWatchdog<T>(action: () => T, timeoutMs: number): T {
     // Termination skips the `finally` blocks inside `action`, which would leave the handler's guards active.
     guardState.scope = scope
   }
+}
+
+/** The wall time of a try, as a multiple of the limit, by the tries before it. A thread that waits uses no CPU time, so they must end. */
+const WALL_FACTORS = [1.25, 5, 20, 80]
+
+/**
+ * Limits the CPU time of `action`, so that the load of the machine does not decide the result. Only wall time can interrupt code, so
+ * an action that has had less than its CPU time by then starts again, with more wall time. It must therefore be repeatable.
+ * `slowCode` names the user's function that was running when the time ran out, if one was.
+ */
+export function runWithinCpuTime<T>(
+  action: () => T,
+  limitMs: number,
+): { readonly result: T } | { readonly slowCode: string | undefined } {
+  const { threads } = currentHost()
+  const outer = guardState.scope
+  let slowCode: string | undefined
+  for (const factor of WALL_FACTORS) {
+    const start = threads.cpuMs()
+    try {
+      const result = threads.runWithTimeout(action, Math.ceil(factor * limitMs))
+      return threads.cpuMs() - start < limitMs ? { result } : { slowCode }
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error
+      // Termination leaves the scope of the interrupted call in place.
+      slowCode = guardState.scope?.place
+      if (threads.cpuMs() - start >= limitMs) break
+    } finally {
+      guardState.scope = outer
+    }
+  }
+  return { slowCode }
 }

@@ -14,7 +14,8 @@ import { PendingRun } from './pending-run.js'
 import { continueStall, isProvedStall } from './stall.js'
 import { StuckRunDetector } from './stuck-runs.js'
 
-export type Outlook = 'reaches' | 'suspect' | 'undecided'
+/** A run that `stalls` is stuck, or can go round a fair cycle. One that is only `suspect` may be slow. */
+export type Outlook = 'reaches' | 'stalls' | 'suspect' | 'undecided'
 
 export interface WalkLimits {
   readonly steps: number
@@ -42,13 +43,13 @@ export function* lookAhead(
     const together = walk(group, run)
     for (const property of group) {
       const isSettled = together === 'goal' || together === 'cut short'
-      if (!isSettled && isProvedStall(continueStall(run, property))) yield [property, 'suspect']
+      if (!isSettled && isProvedStall(continueStall(run, property))) yield [property, 'stalls']
       else yield [property, OF_FINALLY[isSettled || group.length === 1 ? together : walk([property], run)]]
     }
   }
   for (const property of properties.filter(isLiveness)) {
     const validators = runValidatorsOf(property, judge)
-    let outlook: Outlook = new StuckRunDetector(validators).find(run) === undefined ? 'reaches' : 'suspect'
+    let outlook: Outlook = new StuckRunDetector(validators).find(run) === undefined ? 'reaches' : 'stalls'
     for (const validator of validators) {
       if (outlook !== 'reaches') break
       const stem = new PendingRun(run, validator).continuationStem

@@ -6,7 +6,7 @@ import { breaksContract, endsCheck, type Goal, hasUnexpectedViolation } from '..
 import type { CheckPlan } from '../plan.js'
 import { configurationsBySuite, type PlannedTarget } from '../planned-targets.js'
 import type { TargetOutcome } from '../target-outcome.js'
-import { type FurtherSearch, hasChangedAnswer, type WorldContext } from '../worlds/findings.js'
+import { type FurtherSearch, hasChangedAnswer, isStall, type WorldContext } from '../worlds/findings.js'
 import { BoundsSearch } from '../worlds/raised-search.js'
 import { WorldSearch } from '../worlds/search.js'
 import { BEYOND, type StageTurn } from './policy.js'
@@ -15,6 +15,16 @@ import { BEYOND, type StageTurn } from './policy.js'
 const isDistrusted = (outcome: TargetOutcome, property: AnyProperty): boolean =>
   (isMisjudged(outcome.direct, property) || hasChangedAnswer(outcome, property)) &&
   expected(outcome.target, property) === 'holds'
+
+/** Whether the outcome only has stalls of properties that `others` show to stall or to be violated, so that it adds nothing. */
+const isKnownStall = ({ target, properties, error }: TargetOutcome, others: readonly TargetOutcome[]): boolean => {
+  const own = others.filter((each) => each.target.suite === target.suite && each.target.caughtBy === null)
+  const failed = own
+    .flatMap((each) => each.properties)
+    .filter((each) => isStall(each) || hasUnexpectedViolation([each]))
+  const known = failed.filter(({ expected }) => expected === 'holds').map(({ name }) => name)
+  return error === undefined && properties.every((each) => isStall(each) && known.includes(each.name))
+}
 
 export class BeyondScope {
   readonly searches: readonly FurtherSearch[]
@@ -45,6 +55,8 @@ export class BeyondScope {
       if (own.some(({ properties, error }) => error !== undefined || breaksContract(properties))) continue
       if (own.some(({ properties }) => hasUnexpectedViolation(properties))) findings.dropLemmas()
       const further = this.searches.flatMap((each) => (each.lead.suite === lead.suite && each.findings.result) || [])
+      // Raised bounds have no watchdog, so they must not run the code that never ended in a world.
+      if (further.some(({ world }) => world?.isUnfinished)) continue
       for (const outcome of [...own, ...further])
         findings.close(findings.open.filter((property) => isDistrusted(outcome, property)))
       await search.take(turn, own)
@@ -54,6 +66,8 @@ export class BeyondScope {
   /** Adds what the searches did to the outcomes of the check's own targets, and appends those that did not pass. */
   addTo(named: readonly TargetOutcome[]): TargetOutcome[] {
     const reported = named.map((outcome) => this.searches.reduce((each, search) => search.addTo(each), outcome))
-    return [...reported, ...this.searches.flatMap(({ findings }) => findings.result ?? [])]
+    for (const { findings } of this.searches)
+      if (findings.result !== undefined && !isKnownStall(findings.result, reported)) reported.push(findings.result)
+    return reported
   }
 }

@@ -11,6 +11,7 @@ import { answerTo, type JobRunner, SHRINK_GRACE } from '../../workers/deadline.j
 import type { ScopePolicy, StageTurn } from '../beyond/policy.js'
 import { isMisjudged } from '../direct-runs.js'
 import { breaksContract, hasUnexpectedViolation } from '../goal.js'
+import type { CheckedProperty } from '../result.js'
 import type { SamplingPlan } from '../sampling-plan.js'
 import { type FailedWorld, type TargetOutcome, withFacts } from '../target-outcome.js'
 import { shippedBaseOf } from './shipped-base.js'
@@ -35,18 +36,17 @@ export interface FurtherSearch {
 const hasFailed = ({ properties, error }: TargetOutcome): boolean =>
   error instanceof ModelError || hasUnexpectedViolation(properties)
 
-/**
- * Whether a run shows a failure that leaves the property `unknown`: a stall that is not proved, or a violation in a configuration
- * without a name, if the property lists configurations by name.
- */
-export const isUnknownFailure = ({ cause }: TargetOutcome['properties'][number]): boolean =>
-  cause === 'no-progress' || cause === 'unlisted'
+/** A property that lists configurations by name is `unknown` if it is violated in one that has no name. */
+export const isUnlisted = ({ cause }: CheckedProperty): boolean => cause === 'unlisted'
+
+/** A stall that is not proved leaves the property `unknown`. */
+export const isStall = ({ cause }: CheckedProperty): boolean => cause === 'no-progress'
 
 /** A property that searches would misjudge is not searched, so its failure is neither confirmed nor refuted. */
 const hasFinding = (outcome: TargetOutcome): boolean =>
   hasFailed(outcome) ||
   outcome.world?.isUnconfirmed === true ||
-  outcome.properties.some((each) => isUnknownFailure(each) || isMisjudged(outcome.direct, each))
+  outcome.properties.some((each) => isUnlisted(each) || isStall(each) || isMisjudged(outcome.direct, each))
 
 /** Whether the property has failed in a state in which it once held. It is then `unknown`, and none of its failures counts. */
 export const hasChangedAnswer = ({ properties }: Pick<TargetOutcome, 'properties'>, property: AnyProperty): boolean =>

@@ -22,14 +22,16 @@ import type { Target } from '../../loading/targets.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import { reportPhase } from '../../platform/activity/index.js'
 import { answerTo, consumeBatches, SHRINK_GRACE } from '../../workers/deadline.js'
+import type { Answers } from '../../workers/messages.js'
 import { BEYOND, type StageTurn } from '../beyond/policy.js'
 import { PHASE_BUDGETS } from '../budgets.js'
 import { runDirectly } from '../direct-runs.js'
 import { hasMixedWorkload } from '../mixed-workload.js'
 import { allProperties, separateLiveness, type TargetOutcome, type WorldsOutcome } from '../target-outcome.js'
-import { confirmFailure, type FurtherSearch, type WorldContext, WorldFindings } from './findings.js'
+import { confirmFailure, type FurtherSearch, isStall, type WorldContext, WorldFindings } from './findings.js'
 import type { WorldsPlan } from './plan.js'
 import { propertiesShowing, savedWorldsOf } from './saved.js'
+import { type UnfinishedWorld, unfinishedOutcome } from './unfinished.js'
 import type { JobOnWorld } from './worker.js'
 import { withJudgedWorkload } from './workload.js'
 
@@ -145,7 +147,11 @@ export class WorldSearch implements FurtherSearch {
     let found: FailedJob | undefined
     const announce = (): void =>
       reportPhase({ name: `generated worlds of ${this.lead.name}`, done: Math.min(this.#work, limit), total: limit })
-    const take = ({ failure, ...result }: WorldResult): boolean => {
+    const take = ({ failure, unfinished, ...result }: Answers['world']): boolean => {
+      if (unfinished !== undefined) {
+        this.#endWith(unfinished)
+        return true
+      }
       if (failure === undefined) this.#accept(result)
       else found = { job: this.#jobAt(this.#next, turn), result: { ...result, failure } }
       announce()
@@ -155,8 +161,19 @@ export class WorldSearch implements FurtherSearch {
     announce()
     // A world that was begun ahead of need could occupy the worker that must resume the first search.
     const window = turn === 'pause' ? 1 : this.plan.window
-    this.#interrupted = await consumeBatches({ start: this.#next, runs: Infinity, window, begin, take }, stop)
+    const reason = await consumeBatches({ start: this.#next, runs: Infinity, window, begin, take }, stop)
+    if (reason !== undefined && stop.reason() === undefined) this.#endWith({ reason })
+    else this.#interrupted = reason
     return found
+  }
+
+  /** A later world would most likely take as long, so none is tried. */
+  #endWith(unfinished: UnfinishedWorld): void {
+    const { findings, lead } = this
+    const { config = lead.config } = unfinished.world ?? {}
+    const target = this.#targetIn(config, undefined) ?? { ...lead, scripts: [], isWorld: true }
+    findings.add(unfinishedOutcome(target, unfinished, this.plan.reproduction))
+    findings.close(findings.open)
   }
 
   #accept({ work, extent, comparedSteps }: WorldResult & WithComparedSteps): void {
@@ -209,11 +226,15 @@ export class WorldSearch implements FurtherSearch {
     const isCleared = isUnconfirmed && symptom === 'stall'
     if (isCleared) this.#cleared = { ...this.#cleared, [property!]: (this.#cleared[property!] ?? 0) + 1 }
     if (checked === undefined || isCleared) return
+    // After a stall, the search goes on without suspicions, for a run that violates the same property.
+    const isFirstStall =
+      checked.properties.some(isStall) && symptom === 'stall' && this.#cleared[property!] !== Infinity
     // After a doubtful failure, the search goes on with whole lists, where a failure of the same property would count.
     if (hasMixedWorkload(checked.target) && !this.#keepsListsWhole) {
       this.#keepsListsWhole = true
       this.#postponed = undefined
-    } else this.findings.close(this.#checked.filter(({ name }) => (property ?? name) === name))
+    } else if (isFirstStall) this.#cleared = { ...this.#cleared, [property!]: Infinity }
+    else this.findings.close(this.#checked.filter(({ name }) => (property ?? name) === name))
     this.findings.add(checked)
   }
 

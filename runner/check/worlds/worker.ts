@@ -7,6 +7,7 @@ import {
   failsToo,
   type GeneratedWorkload,
   judgeWorkload,
+  NO_WORLDS,
   type ScenarioPins,
   ScenarioSpace,
   type SharedFailure,
@@ -19,8 +20,9 @@ import {
 import { loadWireTarget, type WireTarget } from '../../loading/wire-target.js'
 import { WorkerLost } from '../../workers/executor.js'
 import type { Answers } from '../../workers/messages.js'
-import { runWithWatchdog } from '../../workers/watchdog.js'
+import { runWithinCpuTime } from '../../workers/watchdog.js'
 import { shippedBaseOf } from './shipped-base.js'
+import type { UnfinishedWorld } from './unfinished.js'
 
 export interface JobOnWorld {
   /** Its properties are those that may be judged. Its configuration is ignored. */
@@ -56,7 +58,7 @@ declare module '../../workers/messages.js' {
     worlds: WorldJob | BaseFailureJob | WorkloadJob
   }
   interface Answers {
-    world: WorldResult
+    world: WorldResult & { readonly unfinished?: UnfinishedWorld }
     shrinkWorld: ShrunkWorld
     baseFailure: { readonly isSharedByBase: boolean }
     workload: GeneratedWorkload
@@ -64,25 +66,28 @@ declare module '../../workers/messages.js' {
 }
 
 /**
- * Counted work bounds the steps, but not a handler or a property that is exponential in the size of its input. These limits are
- * about a hundred times the usual duration, so they change no result that would otherwise come.
+ * Counted work bounds the steps, but not a handler or a property that is exponential in the size of its input. These limits on CPU
+ * time are about a hundred times the usual, so they change no result that would otherwise come.
  */
 const WATCHDOG_SECONDS = { world: 30, shrinkWorld: 300 }
 
-/** Throws `WorkerLost` if the job takes too long. */
-export async function answerWorldJob(job: WorldJob, shouldStop: () => boolean): Promise<WorldResult | ShrunkWorld> {
+/** Throws `WorkerLost` if shrinking takes too long. */
+export async function answerWorldJob(job: WorldJob, shouldStop: () => boolean): Promise<Answers[WorldJob['type']]> {
   const { suite, protocol, properties } = await loadWireTarget(job.target)
   const constants = designConstantsOf(await loadWireTarget({ ...job.target, copy: undefined }))
-  const checker = new WorldChecker(new ScenarioSpace(suite, protocol, properties, job.pins), constants)
+  const space = new ScenarioSpace(suite, protocol, properties, job.pins)
+  const checker = new WorldChecker(space, constants)
   const seconds = WATCHDOG_SECONDS[job.type]
   const answer = () =>
     job.type === 'world' ? checker.check(job.request) : checker.shrink(job.request, job.failure, shouldStop)
-  try {
-    return runWithWatchdog(answer, seconds * 1000)
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error
-    throw new WorkerLost(`a handler or a property took over ${seconds} s in one`)
-  }
+  const answered = runWithinCpuTime(answer, seconds * 1000)
+  if ('result' in answered) return answered.result
+  const reason = `${answered.slowCode ?? 'a handler or a property'} was still running after ${seconds} s of CPU time in that world. Look for a loop that never ends, or for work that grows exponentially`
+  if (job.type === 'shrinkWorld') throw new WorkerLost(reason)
+  // Generating the world calls the model too.
+  const generated = runWithinCpuTime(() => checker.generate(job.request), seconds * 1000)
+  const world = 'result' in generated && { fields: generated.result, config: space.abbreviate(generated.result) }
+  return { work: 0, extent: NO_WORLDS, unfinished: { reason, ...(world && { world }) } }
 }
 
 export async function answerBaseFailure({

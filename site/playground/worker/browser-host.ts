@@ -49,7 +49,7 @@ export const browserHost: RunnerHost = {
       return frame && `at ${frame.file.slice(1)}:${frame.line}:${frame.column}`
     },
   },
-  threads: { yield: nextTask, runWithTimeout: (action) => action() },
+  threads: { yield: nextTask, runWithTimeout: (action) => action(), cpuMs: () => performance.now() },
   memory: {
     available: () => MEMORY_BYTES,
     perEngine: () => MEMORY_BYTES,
