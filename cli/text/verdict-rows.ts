@@ -18,7 +18,9 @@ export interface VerdictSource<Property extends PropertyVerdict> {
   isProved(property: Property): boolean
   /** Whether a property passed only a part of its work. Default: none did. */
   isCutShort?(property: Property): boolean
-  /** The verdict with its details. A pass shows them only with `--verbose`. */
+  /** Whether a pass must show its details. Default: none must. */
+  isQualified?(property: Property): boolean
+  /** The verdict with its details. Any other pass shows them only with `--verbose`. */
   describe(property: Property): string
   readonly said?: SaidAbove
 }
@@ -51,12 +53,16 @@ export function verdictLines<Property extends PropertyVerdict>(
   source: VerdictSource<Property>,
   style: Style,
 ): string[] {
-  const { target, properties, isCutShort = () => false, said } = source
+  const { target, properties, isCutShort = () => false, isQualified = () => false, said } = source
   const wordOf = (each: Property): string =>
     isScript(each) ? 'followed' : isReachability(each) ? 'reached' : source.isProved(each) ? 'proved' : 'passed'
   const folded = (alike: Property[], min = FOLDED_MIN): Property[] => (isVerbose() || alike.length < min ? [] : alike)
   const plain = properties.filter(
-    (each) => each.verdict === 'valid' && outcomeIn(target, each) !== 'missing-violation' && !each.inherited,
+    (each) =>
+      each.verdict === 'valid' &&
+      outcomeIn(target, each) !== 'missing-violation' &&
+      !each.inherited &&
+      !isQualified(each),
   )
   const passed = folded(plain).filter((each) => !isCutShort(each))
   const cut = folded(plain).filter(isCutShort)
@@ -80,7 +86,7 @@ export function verdictLines<Property extends PropertyVerdict>(
   const isViolatedLemma = (each: Property): boolean =>
     each.lemma === true && outcomeIn(target, each) === 'unexpected-violation'
   const rowOf = (each: Property): string => {
-    const text = each.verdict === 'valid' && !isVerbose() ? wordOf(each) : source.describe(each)
+    const text = each.verdict === 'valid' && !isVerbose() && !isQualified(each) ? wordOf(each) : source.describe(each)
     if (isCutShort(each)) {
       const detail = `cut short${isVerbose() ? `; until then it ${text}` : ''}${missingViolationText(each, source)}`
       return propertyRow(each, detail, widths, { ...style, mark: () => style.neutralMark })

@@ -190,6 +190,8 @@ export interface FailedWorldOutput {
 export interface CheckedProperty extends PropertyVerdict {
   /** The length of the deciding run, if a search found it. */
   readonly searchedSteps?: number
+  /** For a `sometimes` that was reached only with raised bounds: how many of each its run takes, such as `{ timeout: 8 }`. */
+  readonly reachedWith?: Readonly<Record<string, number>>
   /** Set if guided search decided the property. */
   readonly guided?: GuidedOrigin
   /** The bounds of a valid liveness property. Absent if it holds on every fair behaviour. */

@@ -46,6 +46,9 @@ export async function witnessesOf(
     return properties.flatMap((property) => {
       const { name, verdict, run } = property
       if (isScript(property) || (run === undefined && verdict !== 'valid') || !isWanted(outcome, property)) return []
+      // No run of the configuration itself would reach it.
+      if (property.reachedWith)
+        return [Promise.resolve({ outcome, name, trace: outcome.ledger.about(name).witness!.trace })]
       const request = { seed, depth: outcome.depth ?? depth, property: name }
       const job: Job & { readonly type: 'witness' | 'counterexample' } =
         verdict === 'valid'

@@ -3,6 +3,7 @@
  * reports in a form of its own, and the rule in `verdict.ts` knows none of them. This file also decides when random
  * runs that found no violation are still no evidence for a pass.
  */
+import { isBound } from '../../../kernel/base/events/index.js'
 import {
   isHistoryProperty,
   isInvariant,
@@ -136,6 +137,7 @@ export function factsOfSearch(
       ...searched,
       gap,
       ...(deadline !== undefined && { deadline, gap: gapBeforeDeadline(reason!, deadline) }),
+      ...(isReachability(property) && mayHaveMetBound(report?.activity) && { isBounded: true }),
       upTo,
       cut: report && livenessCutOf(name, report),
       isPartlyProbed: result.probedStates !== undefined,
@@ -148,6 +150,9 @@ export function factsOfSearch(
     ...(finding?.pendingExit === undefined ? [] : [{ type: 'undecided', property: name, gap: gap! } as const]),
   ]
 }
+
+const mayHaveMetBound = (activity: Activity | undefined): boolean =>
+  activity !== undefined && (activity.budgets.some(isBound) || activity.unfiredTimers !== undefined)
 
 /** The horizon ends a search, but not time, so a `sometimes` may be reachable only after a deadline. */
 const gapBeforeDeadline = (reason: string, deadline: number): Gap =>

@@ -22,6 +22,8 @@ export interface RunOrigin {
   readonly searchedSteps?: number
   readonly guided?: { readonly strategy: GuidedStrategyName; readonly seed: number; readonly steps: number }
   readonly fromScript?: string
+  /** For a `sometimes` that only a run beyond the declared bounds has reached: how many of each that run takes. */
+  readonly reachedWith?: Readonly<Record<string, number>>
   /** The error that the property threw instead of returning `false`. */
   readonly reason?: string
   readonly view?: string
@@ -102,6 +104,8 @@ export interface SearchedFact {
   readonly isPartlyProbed?: boolean
   /** For a `sometimes` that a complete search did not reach: the first deadline beyond the clock's horizon. */
   readonly deadline?: number
+  /** Set if a bound, such as that on timeouts, may have kept the search from further states. */
+  readonly isBounded?: boolean
   /** For a pass that holds only within some limits: those limits, as a report words them. */
   readonly upTo?: string | undefined
   /** For liveness: the bounds that cut behaviours short, and whether one of those was still waiting for the goal. */

@@ -94,7 +94,10 @@ function gapOf({ kind }: Kind, facts: StrongestFacts, basis: Work): Gap | undefi
   const isUnreachable = isReachability({ kind }) && basis === 'sampled' && complete?.gap?.cause === 'limit'
   if (!isUnreachable || work.gap.cause !== 'limit') return work.gap
   if (complete.deadline !== undefined) return complete.gap
-  return { ...work.gap, reason: `${work.gap.reason}; more cannot help, because this configuration never reaches it` }
+  const outlook = complete.isBounded
+    ? 'no run within the bounds of this configuration reaches it, but one with higher bounds may'
+    : 'more cannot help, because this configuration never reaches it'
+  return { ...work.gap, reason: `${work.gap.reason}; ${outlook}` }
 }
 
 /**

@@ -61,6 +61,7 @@ export const BEYOND = {
     limitsAt: (runs) => ({
       nearRuns: limitAt(runs, PHASE_BUDGETS.nearBounds),
       farRuns: limitAt(runs, PHASE_BUDGETS.raisedBounds),
+      reachRuns: limitAt(runs, PHASE_BUDGETS.reachBounds),
     }),
     counts: countsUnlessBaseFails,
   },

@@ -32,6 +32,10 @@ export const faultKindsText = (kinds: readonly BudgetName[]): string =>
 export const countOfBudget = (name: BudgetName, times: number): string =>
   `${times} ${eventOfBudget(name).budget.nouns[times === 1 ? 0 : 1]}`
 
+/** Example: `reached only with 8 timeouts`. */
+export const reachedWithText = (bounds: Readonly<Record<string, number>>): string =>
+  `reached only with ${listText(Object.entries(bounds).map(([name, times]) => countOfBudget(name as BudgetName, times)))}`
+
 /** Example: `at most 1 crash and 5 timeouts, and any number of lost messages`. Empty if nothing is allowed. */
 export function limitsText(budgets: Budgets, errors = 0): string {
   const names = BUDGETS.filter((name) => budgets[name] > 0 && isMentioned(name) && !comesWithCrash(name, budgets[name]))

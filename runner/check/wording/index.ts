@@ -3,7 +3,7 @@
 export { assumptionPhrases } from './assumptions.js'
 export { commandForTarget, guidedCommand } from './commands.js'
 export { errorBudgetOf } from './error-budget.js'
-export { budgetsText, limitsText } from './faults-text.js'
+export { budgetsText, limitsText, reachedWithText } from './faults-text.js'
 export { livenessGaps, livenessPassText } from './liveness-text.js'
 export { effortStep, livenessStep, type NextStep, obsoleteHint, proofStep } from './next-steps.js'
 export { clockSteps, otherStreamsText, programProofNotes } from './real-code-text.js'

@@ -33,9 +33,17 @@ interface OutcomeWithDiagnostics
     | 'unconfirmedLiveness'
     | 'direct'
     | 'laterSearches'
+    | 'raisedBounds'
   > {
   readonly diagnostics?: DiagnosticReport
   readonly report?: { readonly diagnostics?: DiagnosticReport } | undefined
+}
+
+/** What the guards observed in all work on one configuration. Work beyond its scope can only clear a suspicion. */
+export function observationsIn(outcome: OutcomeWithDiagnostics): (DiagnosticReport | undefined)[] {
+  const { laterSearches = [], raisedBounds, searched, diagnostics, report } = outcome
+  const facts = [...laterSearches.flatMap((later) => later.facts), ...(raisedBounds?.facts ?? [])]
+  return [{ suspicions: [], facts }, searched?.requested.diagnostics, diagnostics ?? report?.diagnostics]
 }
 
 /**
@@ -50,14 +58,7 @@ function collectWarnings(outcomes: readonly OutcomeWithDiagnostics[]): ModelWarn
   const observed = [...new Set(relevant.map(({ target }) => target.protocol))].flatMap((protocol) => {
     const own = relevant.filter(({ target }) => target.protocol === protocol)
     const facts = own.flatMap(violated).map((name) => `violated ${name}`)
-    return resolveWarnings([
-      { suspicions: [], facts },
-      ...own.flatMap(({ laterSearches = [] }) =>
-        laterSearches.map((later) => ({ suspicions: [], facts: later.facts })),
-      ),
-      ...own.map(({ searched }) => searched?.requested.diagnostics),
-      ...own.map(({ diagnostics, report }) => diagnostics ?? report?.diagnostics),
-    ])
+    return resolveWarnings([{ suspicions: [], facts }, ...own.flatMap(observationsIn)])
   })
   const declared = [...new Set(outcomes.map(({ target }) => target.suite))].flatMap((suite) =>
     suiteWarnings(

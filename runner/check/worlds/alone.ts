@@ -61,7 +61,7 @@ async function searchBounds(suite: Suite, named: readonly PlannedTarget[], world
   const rounds = configs.map(({ target, plan }) => new TargetCheck({ pool, target, plan, stop }, phases).nextRound())
   const outcomes = (await Promise.all(rounds)).map(({ outcome }) => outcome)
   const search = new BoundsSearch(configs, worlds, context)
-  await search.take('last round', outcomes)
+  await search.take('second round', outcomes)
   return { raisedBounds: outcomes.flatMap((each) => search.addTo(each).raisedBounds ?? []), findings: search.findings }
 }
 

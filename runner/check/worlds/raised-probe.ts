@@ -3,6 +3,7 @@
  * ordinary check turn it into a counterexample. All limits are counts, so the result is the same for any number of workers.
  */
 import { FIRST_LONG_RUN } from '../../../explore/index.js'
+import type { WitnessFact } from '../../../explore/verdicts/ledger/index.js'
 import type { BudgetName } from '../../../kernel/base/events/index.js'
 import { LimitExceeded } from '../../../kernel/base/index.js'
 import { isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
@@ -11,10 +12,12 @@ import type { AnyProperty } from '../../../properties/index.js'
 import type { Target } from '../../loading/targets.js'
 import { hasUnexpectedViolation } from '../goal.js'
 import { safetyPhases } from '../phases/index.js'
+import type { CheckedProperty } from '../result.js'
 import type { SamplingPlan } from '../sampling-plan.js'
 import { TargetCheck } from '../target-check.js'
 import type { TargetOutcome } from '../target-outcome.js'
-import { confirmFailure, hasChangedAnswer, isUnknownFailure, type WorldContext } from './findings.js'
+import { observationsIn } from '../wording/warnings.js'
+import { confirmFailure, hasChangedAnswer, isStall, isUnlisted, type WorldContext } from './findings.js'
 import type { RaisableBounds } from './raised-target.js'
 
 export interface RaisedEffort {
@@ -32,11 +35,17 @@ export interface RaisedFailure {
   readonly path: number | undefined
   /** Set if the property has proved impure. It then fails with any bounds, so there are no lowest ones. */
   readonly isImpure?: true
+  /** Whether the run only makes no progress, which leaves the property `unknown`. */
+  readonly isStall?: boolean
 }
 
 export interface ProbeResult {
   readonly runs: number
   readonly failure: RaisedFailure | undefined
+  /** The runs that reach a `sometimes`. */
+  readonly witnesses: readonly WitnessFact[]
+  /** What the guards saw happen, such as the change of a field. */
+  readonly facts: readonly string[]
 }
 
 export class RaisedProbe {
@@ -51,12 +60,18 @@ export class RaisedProbe {
     const usual = await this.#check(target, { start: 0, runs, searchStates: states })
     if (usual.failure !== undefined || longRuns === 0) return usual
     const long = await this.#check(target, { start: FIRST_LONG_RUN, runs: longRuns, searchStates: 0 })
-    return { ...long, runs: usual.runs + long.runs }
+    return {
+      runs: usual.runs + long.runs,
+      failure: long.failure,
+      witnesses: [...usual.witnesses, ...long.witnesses],
+      facts: [...usual.facts, ...long.facts],
+    }
   }
 
   /** Leaves out the nodes and a bound that the failure does not need, and then bisects the amount by which the others are raised. */
   async shrink(found: RaisedFailure, effort: RaisedEffort): Promise<RaisedFailure> {
-    if (found.isImpure) return found
+    // Each probe of a stall costs seconds, and its shrunk run shows the bound that it needs.
+    if (found.isImpure || found.isStall) return found
     const { declared } = this.bounds
     const properties = found.property === undefined ? found.target.properties : [found.property]
     let smallest = found
@@ -64,7 +79,8 @@ export class RaisedProbe {
     const failsWith = async (names: readonly BudgetName[], more: number, nodes = smallest.target.raised!.nodes) => {
       const target = this.bounds.raise(this.bounds.above(names, more), properties, nodes)
       const failure = target && (await this.search(target, effort)).failure
-      if (failure === undefined || failure.isImpure || failure.property !== found.property) return false
+      if (failure === undefined || failure.isImpure || failure.isStall || failure.property !== found.property)
+        return false
       smallest = failure
       return true
     }
@@ -94,23 +110,34 @@ export class RaisedProbe {
 
   async #check(target: Target, limits: Pick<SamplingPlan, 'start' | 'runs' | 'searchStates'>): Promise<ProbeResult> {
     const { pool, stop } = this.context
-    if (stop.reason() !== undefined) return { runs: 0, failure: undefined }
+    if (stop.reason() !== undefined) return { runs: 0, failure: undefined, witnesses: [], facts: [] }
     const plan = this.planOf(target, { ...limits, proofStates: 0, goal: { ...this.plan.goal, stopsAt: 'violation' } })
     // Only shrinking decides whether a run that cannot finish is a violation. Any other finding needs no trace yet.
     const isShrunk = (name: string): boolean =>
       target.properties.some((each) => each.name === name && isQuiescenceProperty(each))
-    const { runs, properties, error, ledger } = await new TargetCheck(
-      { pool, target, plan, stop },
-      safetyPhases(isShrunk),
-    ).run()
-    const violated = properties.filter((each) => hasUnexpectedViolation([each]) || isUnknownFailure(each))
-    const first = violated.find(({ lemma }) => !lemma) ?? violated[0]
-    const property = target.properties.find(({ name }) => name === first?.name)
-    if (property !== undefined) return { runs, failure: { target, property, path: first!.run } }
-    // Higher bounds may need more timers or memory than a search allows, which says nothing about the model.
-    const hasThrown = error instanceof ModelError && !(error instanceof LimitExceeded)
-    if (hasThrown) return { runs, failure: { target, property, path: ledger.error?.origin?.run } }
-    const impure = target.properties.find((each) => hasChangedAnswer({ properties }, each))
-    return { runs, failure: impure && { target, property: impure, path: undefined, isImpure: true } }
+    const outcome = await new TargetCheck({ pool, target, plan, stop }, safetyPhases(isShrunk)).run()
+    const found = target.properties.flatMap(({ name }) => outcome.ledger.about(name).witness ?? [])
+    return {
+      runs: outcome.runs,
+      failure: firstFailureOf(target, outcome),
+      witnesses: found.filter(({ verdict }) => verdict === 'valid'),
+      facts: observationsIn(outcome).flatMap((each) => each?.facts ?? []),
+    }
   }
+}
+
+/** A violation of the contract comes first, then one of a lemma, then an error, and a stall last. */
+function firstFailureOf(target: Target, { properties, error, ledger }: TargetOutcome): RaisedFailure | undefined {
+  const failureOf = (failed: readonly CheckedProperty[]): RaisedFailure | undefined => {
+    const first = failed.find(({ lemma }) => !lemma) ?? failed[0]
+    const property = target.properties.find(({ name }) => name === first?.name)
+    return property && { target, property, path: first!.run, isStall: isStall(first!) }
+  }
+  const violation = failureOf(properties.filter((each) => hasUnexpectedViolation([each]) || isUnlisted(each)))
+  if (violation !== undefined) return violation
+  // Higher bounds may need more timers or memory than a search allows, which says nothing about the model.
+  const hasThrown = error instanceof ModelError && !(error instanceof LimitExceeded)
+  if (hasThrown) return { target, property: undefined, path: ledger.error?.origin?.run }
+  const impure = target.properties.find((each) => hasChangedAnswer({ properties }, each))
+  return impure ? { target, property: impure, path: undefined, isImpure: true } : failureOf(properties.filter(isStall))
 }
