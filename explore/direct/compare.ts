@@ -24,7 +24,7 @@ import { MachineSystem } from '../../kernel/machine/index.js'
 import { ImpureCall } from '../../kernel/machine-adapter/internal.js'
 import { findPropertyVariables } from '../../kernel/user-code/source/index.js'
 import type { AnyProperty } from '../../properties/index.js'
-import { ofMachine } from '../../properties/internal.js'
+import { ofMachine, standsInForProperties } from '../../properties/internal.js'
 import { type UnknownVerdict, unknownVerdict } from '../judging/unknown-cause.js'
 import { seededSource } from '../walks/seeded-source.js'
 import { type Copies, findModuleState, type Neighbours } from './call-order.js'
@@ -76,6 +76,9 @@ const DEPTH_MAX = 500
 const RUN_STEPS_MIN = 15
 /** This many evaluations of each property are repeated at the end. */
 const REPEATS_MAX = 30
+
+/** An empty list of properties is more likely unfinished than meant, so its suite may fail on a deadlock, but not pass. */
+const NO_OWN_PROPERTY = 'the suite lists no property; add one, or list noDeadlock() if nothing else is to be checked'
 
 const isOwn = (property: AnyProperty): boolean => !isShipped(predicateOf(ofMachine(property) ?? property))
 
@@ -234,6 +237,8 @@ class Comparison {
   noteMachine(system: MachineSystem): void {
     checkComparedLabels(system, this.properties)
     this.noteSourceDoubts(doubtsOfComparedCollections(system, this.properties))
+    const gap = unknownVerdict('undecided', NO_OWN_PROPERTY)
+    this.#fallbackDoubts.push({ properties: this.properties.filter(standsInForProperties), gap })
     this.#unstatedFairness = findUnstatedFairness(system, this.properties)
   }
 

@@ -26,6 +26,23 @@ export interface ProcessTranslation {
   readonly labels: readonly string[]
   /** Returns `undefined` for a plain action. */
   originOf(action: string, parameters: readonly unknown[]): ActionOrigin | undefined
+  /** The steps at which a process may wait forever, such as `relay.Poll`. */
+  readonly allowedWaits: readonly { readonly step: string; readonly isConditional: boolean }[]
+  /** Lists the processes that are not done in a state. */
+  unfinishedIn(variables: never): UnfinishedProcess[]
+}
+
+export interface UnfinishedProcess {
+  /** The name of its sequence. */
+  readonly process: string
+  /** With its id, if the sequence has several: `writer(w1)`. */
+  readonly name: string
+  /** The step that it takes next, such as `Poll`, or `Backfill.2.Copy` in a block. */
+  readonly step: string
+  /** Whether it may stay there forever. This is the user's code, so the caller supplies the guards and checks the result. */
+  readonly mayWait: ErasedStep
+  /** Finds that code in the source. */
+  locate(): SourceLocation | undefined
 }
 
 /** A step or a fault of a process. */

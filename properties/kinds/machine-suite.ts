@@ -6,6 +6,7 @@ import { ModelError, unknownNameError } from '../../kernel/index.js'
 import type { AnyMachine, Machine, MachineView, Variables } from '../../kernel/machine/index.js'
 import { fileCalling } from './caller.js'
 import { withConfigNames } from './conditions.js'
+import { isDeadlockProperty, missingDeadlockProperty } from './deadlock.js'
 import { configsNamedBy } from './expectation.js'
 import type { LivenessProperty, Property, ScriptProperty, StateProperty, StepProperty } from './property-types.js'
 import type { SuiteOptions } from './suite-types.js'
@@ -45,7 +46,7 @@ function unsupportedKindError(machine: string, { kind, name }: Pick<Property<nev
 }
 
 /**
- * Binds a machine to its properties. The options `proved` and `accepted` mean what they do in `suite`.
+ * Binds a machine to its properties, to which it adds `noDeadlock` if the machine has processes. The options `proved` and `accepted` mean what they do in `suite`.
  *
  * @throws ModelError for a duplicate property name, an unknown configuration or an unsupported property kind
  */
@@ -65,10 +66,16 @@ export function machineSuite<C extends object, V extends Variables>(
     if (!MACHINES_HAVE[PROPERTY_KINDS[property.kind]?.judgedOn]) throw unsupportedKindError(name, property)
     if (isLiveness(property) && property.view !== undefined)
       throw new ModelError(name, `expected no view for '${property.name}': the domains of a machine are already finite`)
+    if (isDeadlockProperty(property) && definition.translation === undefined)
+      throw new ModelError(
+        name,
+        'expected a machine with processes for noDeadlock; for plain actions, use a liveness property',
+      )
     const odd = configsNamedBy(property).find((c) => !configs.includes(c))
     if (odd !== undefined) throw unknownNameError(name, 'a config', odd, configs, ` in property '${property.name}'`)
     return property as unknown as MachineProperty<never>
   })
+  if (definition.translation !== undefined) checked.push(...missingDeadlockProperty(checked))
   const proved = options.proved !== undefined && { proved: options.proved }
   const accepted = options.accepted !== undefined && { accepted: options.accepted }
   const file = fileCalling(machineSuite)

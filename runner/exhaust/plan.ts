@@ -8,7 +8,7 @@ import { resolve } from 'node:path'
 import { type Reductions, reductionsFor, type SearchLimits, type SearchOrder } from '../../explore/exhaustive/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { isShipped, predicateOf } from '../../kernel/index.js'
-import { isSearchedIn } from '../../properties/internal.js'
+import { isDeadlockProperty, isSearchedIn } from '../../properties/internal.js'
 import { isAccepted } from '../../properties/kinds/origin/index.js'
 import { currentHost } from '../host/index.js'
 import { expectApplicableFaults, type FaultBudgets } from '../loading/fault-budgets.js'
@@ -162,7 +162,7 @@ function propertiesLeftToCheck(
 
 /**
  * An upgrade may add properties to a shipped suite. The states of a checkpoint were not checked against them, so its
- * search continues without them.
+ * search continues without them. A deadlock needs only the stored states of a machine, which are judged again.
  */
 async function propertiesAddedSinceCheckpoint(target: Target, flags: ExhaustFlags): Promise<Target['properties']> {
   if (!flags.resume || flags.checkpoint === undefined || requiresProof(target)) return []
@@ -171,7 +171,7 @@ async function propertiesAddedSinceCheckpoint(target: Target, flags: ExhaustFlag
   // A checkpoint with a single property was probably written with `--property`. The others are then not new, and the
   // user has to repeat that option.
   const isSubset = saved.length > 1 && saved.every((name) => target.properties.some((each) => each.name === name))
-  const added = target.properties.filter(({ name }) => !saved.includes(name))
+  const added = target.properties.filter((each) => !saved.includes(each.name) && !isDeadlockProperty(each))
   const isUpgrade = target.reference.file === null || added.every((each) => isShipped(predicateOf(each)))
   return isSubset && isUpgrade ? added : []
 }

@@ -10,7 +10,7 @@ import { KernelBug, ModelError } from '../../../kernel/index.js'
 import type { MachineState, MachineSystem } from '../../../kernel/machine/index.js'
 import { findExit, impurityError } from '../../../kernel/machine-adapter/internal.js'
 import type { MachineProperty } from '../../../properties/index.js'
-import type { AnyStepProperty } from '../../../properties/internal.js'
+import { type AnyStepProperty, isDeadlockProperty } from '../../../properties/internal.js'
 import { type RowAnswer, SEEN } from '../../engine/engine.js'
 import type { MachineRowModel } from '../../engine/machine-rows.js'
 import type { PropertyAnswer } from '../../judging/judge.js'
@@ -77,7 +77,9 @@ export class MachineMonitor extends PropertyMonitor<Property> {
       if (isStepProperty(progress.property)) progress.judge = judge.stepsOf(progress.property)
     this.watch()
     if (judge.system.constraint === undefined) return
-    for (const progress of this.progresses) if (isInvariant(progress.property)) this.#watchExits(progress)
+    // No state beyond the constraint is a deadlock. Without that watch, a checkpoint from before the property can be judged again.
+    for (const progress of this.progresses)
+      if (isInvariant(progress.property) && !isDeadlockProperty(progress.property)) this.#watchExits(progress)
   }
 
   /** The states beyond the constraint are never stored, so an invariant judges them as the ends of steps. */

@@ -6,7 +6,7 @@ import { withLocation } from '../../user-code/error-location.js'
 import { type Declaration, declarationOf } from '../../user-code/source/declaration.js'
 import { findMentioned } from '../../user-code/source/used-code.js'
 import { describeAnyValueFlaw } from '../any-value.js'
-import type { ErasedStep } from '../erased-machine.js'
+import type { ErasedStep, ProcessTranslation } from '../erased-machine.js'
 
 export type NamedValues = Readonly<Record<string, unknown>>
 
@@ -51,6 +51,8 @@ export class FlatProcess {
   readonly labels: readonly string[]
   readonly faults: readonly Instruction[]
   readonly locals: readonly string[]
+  /** By outermost label, where it may wait forever. `undefined` stands for the default, which is its first step. */
+  readonly #waits: ReadonlyMap<string, true | ErasedStep> | undefined
   readonly #declaration: Declaration | undefined
   readonly #initialLocals: unknown
 
@@ -80,6 +82,19 @@ export class FlatProcess {
         throw this.error(keys, `expected a function as ${action}, got ${describeValue(code)}`)
       return { keys, action, groups: [], code: code as ErasedStep, scopes }
     })
+    this.#waits = definition.mayWait === undefined ? undefined : this.#readWaits(definition.mayWait)
+  }
+
+  /** Whether it may wait forever before the step at `index`. A function decides that by the state. */
+  mayWaitAt(index: number): boolean | ErasedStep {
+    return this.#waits === undefined ? index === 0 : (this.#waits.get(this.positions[index]!.label) ?? false)
+  }
+
+  /** The steps and blocks at which it may wait, by the names of their actions. */
+  get allowedWaits(): ProcessTranslation['allowedWaits'] {
+    if (this.#waits === undefined)
+      return this.steps.slice(0, 1).map(({ action }) => ({ step: action, isConditional: false }))
+    return [...this.#waits].map(([label, when]) => ({ step: `${this.name}.${label}`, isConditional: when !== true }))
   }
 
   get hasBlocks(): boolean {
@@ -128,6 +143,24 @@ export class FlatProcess {
     const known = new Set([...scopes.flatMap((labels) => [...labels.keys()]), 'start', 'done'])
     const error = unknownNameError(`${this.machine.name}: ${action}`, 'goto to name a label', got, [...known])
     return withLocation(error, () => this.locate(keys, got))
+  }
+
+  #readWaits(given: unknown): Map<string, true | ErasedStep> {
+    if (!isTable(given))
+      throw this.error(['mayWait'], `expected labels in mayWait, as in { Poll: true }, got ${describeValue(given)}`)
+    const waits = new Map<string, true | ErasedStep>()
+    for (const [label, when = false] of Object.entries(given)) {
+      const keys = ['mayWait', label]
+      if (!this.labels.includes(label)) {
+        const place = `${this.machine.name}: ${this.name}`
+        const error = unknownNameError(place, 'mayWait to name a label outside blocks', label, this.labels)
+        throw withLocation(error, () => this.locate(keys))
+      }
+      if (typeof when !== 'boolean' && typeof when !== 'function')
+        throw this.error(keys, `expected true, false or a function as ${label} in mayWait, got ${describeValue(when)}`)
+      if (when !== false) waits.set(label, when as true | ErasedStep)
+    }
+    return waits
   }
 
   #listLocals(id: unknown): NamedValues[] {

@@ -1,5 +1,6 @@
 /** Turns the steps and faults of one process into actions, which test and advance its position. */
 import { ModelError, unknownNameError } from '../../base/errors.js'
+import { canonicalText, toJson } from '../../base/json.js'
 import { suggestName } from '../../base/nearest.js'
 import { defineInspection } from '../../guards/inspection.js'
 import { createTrapPrototype } from '../../guards/unknown-fields.js'
@@ -8,7 +9,7 @@ import { type Callee, captureStack, findUserCaller } from '../../user-code/locat
 import { inspectUnguarded } from '../../user-code/scope.js'
 import { isRoutineName } from '../../user-code/shapes.js'
 import type { Func } from '../domains.js'
-import type { ErasedStep } from '../erased-machine.js'
+import type { ErasedStep, UnfinishedProcess } from '../erased-machine.js'
 import { BLOCK_VARIABLE, LABEL_VARIABLE } from './position.js'
 import type { FlatProcess, Instruction, NamedValues } from './process.js'
 
@@ -72,6 +73,24 @@ export class ProcessActions {
     return this.#withOrigin(action, fault, undefined)
   }
 
+  /** Returns `undefined` if the process is done. */
+  unfinishedIn(variables: StateVariables): UnfinishedProcess | undefined {
+    const { process, self } = this
+    const label = variables[LABEL_VARIABLE]!.get(self) as string
+    if (label === 'done') return undefined
+    const offset = this.#hasBlocks ? (variables[BLOCK_VARIABLE]!.get(self) as number) : 0
+    const index = process.positions.findIndex((position) => position.label === label) + offset
+    const when = process.mayWaitAt(index)
+    const id = typeof self === 'string' ? self : canonicalText(toJson(self))
+    return {
+      process: process.name,
+      name: process.hasParameter ? `${process.name}(${id})` : process.name,
+      step: process.steps[index]!.action.slice(process.name.length + 1),
+      mayWait: (shown: StateVariables) => (typeof when === 'boolean' ? when : when(this.#stateOf(shown) as never)),
+      locate: () => process.locate(['mayWait', label]),
+    }
+  }
+
   #withOrigin(action: ErasedStep, instruction: Instruction, index: number | undefined): ErasedStep {
     const rebuild = (code: ErasedStep, place = index): ErasedStep =>
       place === undefined ? this.fault({ ...instruction, code }) : this.step(place, { ...instruction, code })
@@ -81,8 +100,7 @@ export class ProcessActions {
 
   /** `following` is the position after a step without `goto`, and `undefined` for a fault. */
   #take(instruction: Instruction, variables: StateVariables, following: number | undefined): unknown {
-    const state = this.#states.getOrInsertComputed(variables, () => this.#stateOver(variables))
-    const result = instruction.code(state as never)
+    const result = instruction.code(this.#stateOf(variables) as never)
     if (result === false) return false
     const outcomes = (Array.isArray(result) ? result : [result]).flatMap((outcome) => {
       // The machine refuses anything else, as it does for a plain action.
@@ -118,6 +136,10 @@ export class ProcessActions {
         ? new ModelError(place, 'expected goto, got a new value of at')
         : unknownNameError(place, 'a variable or a local', name, [...surroundings.shared, ...process.locals])
     return withLocation(error, () => process.locate([...keys, name]))
+  }
+
+  #stateOf(variables: StateVariables): object {
+    return this.#states.getOrInsertComputed(variables, () => this.#stateOver(variables))
   }
 
   /** Every member is read lazily, so that a result is memoised only on what it depends on. */

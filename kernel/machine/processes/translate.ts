@@ -6,7 +6,13 @@ import { describeValue } from '../../base/describe.js'
 import { ModelError } from '../../base/errors.js'
 import { canonicalText, toJson } from '../../base/json.js'
 import { anyValue, each, oneOf, range, type Variables } from '../domains.js'
-import type { ActionOrigin, ErasedAction, ErasedMachine, ProcessTranslation } from '../erased-machine.js'
+import type {
+  ActionOrigin,
+  ErasedAction,
+  ErasedMachine,
+  ProcessTranslation,
+  UnfinishedProcess,
+} from '../erased-machine.js'
 import { BLOCK_VARIABLE, LABEL_VARIABLE } from './position.js'
 import { type DeclaredMachine, FlatProcess, type Instruction, type NamedValues } from './process.js'
 import { ProcessActions } from './step-action.js'
@@ -55,6 +61,7 @@ const textOfId = (id: unknown): string => canonicalText(toJson(id))
 class Translation implements ProcessTranslation {
   readonly locals: readonly string[]
   readonly labels: readonly string[]
+  #members: readonly ProcessActions[] | undefined
 
   constructor(
     private readonly machine: string,
@@ -147,12 +154,11 @@ class Translation implements ProcessTranslation {
   }
 
   actions(plain: Readonly<Record<string, ErasedAction>>): Record<string, ErasedAction> {
-    const surroundings = { processes: this.processes, shared: Object.keys(this.shared) }
     const steps = new Map<string, ErasedAction>()
     /** Processes of several kinds may have a fault of the same name, which is one action over all their ids. */
     const faults = new Map<string, Map<unknown, ErasedAction>>()
     for (const process of this.processes) {
-      const byId = new Map(process.ids.map((id) => [id, new ProcessActions(process, id, surroundings)]))
+      const byId = new Map(process.ids.map((id) => [id, this.#actionsOf(process, id)]))
       for (const [index, { action }] of process.steps.entries()) {
         const body = (id: unknown): ErasedAction => byId.get(id)!.step(index)
         steps.set(action, process.hasParameter ? { values: process.ids, body } : body(process.name))
@@ -172,6 +178,19 @@ class Translation implements ProcessTranslation {
         'expected another name for this action, since a process, a step or a fault has it',
       )
     return { ...plain, ...Object.fromEntries(steps) }
+  }
+
+  get allowedWaits(): ProcessTranslation['allowedWaits'] {
+    return this.processes.flatMap(({ ids, allowedWaits }) => (ids.length === 0 ? [] : allowedWaits))
+  }
+
+  unfinishedIn(variables: never): UnfinishedProcess[] {
+    this.#members ??= this.processes.flatMap((process) => process.ids.map((id) => this.#actionsOf(process, id)))
+    return this.#members.flatMap((member) => member.unfinishedIn(variables) ?? [])
+  }
+
+  #actionsOf(process: FlatProcess, id: unknown): ProcessActions {
+    return new ProcessActions(process, id, { processes: this.processes, shared: Object.keys(this.shared) })
   }
 
   originOf(action: string, parameters: readonly unknown[]): ActionOrigin | undefined {

@@ -69,6 +69,16 @@ export interface SequenceDefinition<V, Locals, Id, Label extends string> {
   }
   /** These may happen before any step, and are not fair. They reset the locals, and go to `start` unless they return `goto`. */
   readonly faults?: Readonly<Record<string, ProcessStep<V, NoInfer<Locals>, NoInfer<Id>, NoInfer<Label>>>>
+  /**
+   * The steps at which it may wait forever, always or in the states that a function accepts. Waiting anywhere else, while nothing but a
+   * fault can change the state, is a deadlock. This replaces the default, which is its first step.
+   */
+  readonly mayWait?: {
+    readonly [_ in NoInfer<Label>]?:
+      | boolean
+      | ((state: StepState<V, NoInfer<Locals>, NoInfer<Id>, NoInfer<Label>>) => boolean)
+      | undefined
+  }
 }
 
 /** The names that some outcome of these steps assigns, as far as they are written out. */
@@ -99,7 +109,7 @@ export type WithoutUnknownNames<Written, Assignable> = Refusing<
   Exclude<AssignedByGroup<Written[keyof Written & ('steps' | 'faults')]>, Assignable | 'goto'>,
   'assigns a name that is neither a variable nor a local'
 > &
-  Refusing<Exclude<keyof Written, 'for' | 'locals' | 'steps' | 'faults'>, 'has an unknown option'>
+  Refusing<Exclude<keyof Written, 'for' | 'locals' | 'steps' | 'faults' | 'mayWait'>, 'has an unknown option'>
 
 type Known<P, Name extends keyof P> = P[Name] extends SequentialProcess ? P[Name][typeof known] : never
 type IdsOf<P, Names extends keyof P> = {

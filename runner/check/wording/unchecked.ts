@@ -9,7 +9,7 @@ import { findObstacle } from '../../../explore/verdicts/unexercised/index.js'
 import { listText } from '../../../kernel/base/index.js'
 import { type Budgets, catchModelError, implementationOf, modelKind } from '../../../kernel/index.js'
 import { type BudgetName, buildCluster, type Cluster } from '../../../kernel/system/index.js'
-import { propertiesAndScriptsFor } from '../../../properties/internal.js'
+import { isImplicitProperty, propertiesAndScriptsFor } from '../../../properties/internal.js'
 import { count } from '../../../traces/render/index.js'
 import type { FaultBudgets } from '../../loading/fault-budgets.js'
 import { configName, exhaustiveScopesOf, type Target } from '../../loading/targets.js'
@@ -64,6 +64,12 @@ export function findUnchecked(
   const all = Object.keys(target.protocol.definition.configs)
   // The configurations to which no property applies. Checking them would show nothing, so no command is suggested.
   const bare = all.filter((config) => propertiesAndScriptsFor(target.suite, config).length === 0)
+  const onlyForDeadlock = all.filter(
+    (config) =>
+      !bare.includes(config) &&
+      checked.some((each) => each.target.config === config) &&
+      propertiesAndScriptsFor(target.suite, config).every(isImplicitProperty),
+  )
   const named = after(configName(target), all).filter(
     (config) => !bare.includes(config) && !checked.some((each) => each.target.config === config),
   )
@@ -86,6 +92,9 @@ export function findUnchecked(
     ...(bare.length === 0 || target.reference.file === null || others.length > 0
       ? []
       : [{ what: `${count(bare.length, 'configuration')} to which no property applies (${bare.join(', ')})` }]),
+    ...(onlyForDeadlock.length === 0
+      ? []
+      : [{ what: `anything but deadlock in ${listText(onlyForDeadlock)}, where no property of the suite applies` }]),
   ]
 }
 
