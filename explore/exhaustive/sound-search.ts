@@ -44,6 +44,8 @@ class SoundSearch<Attempt extends SearchAttempt> {
   #dropped: readonly ReductionDeclaration[]
   #restartReason: string | undefined
   #rejudges = false
+  /** Why the checkpoint does not fit with today's ids of values. Set once the former ones are being tried. */
+  #firstObstacle: ModelMismatch | undefined
   /** Confirmed violations of abandoned attempts, by property: the larger search may end before it reaches them. */
   readonly #earlier = new Map<string, { readonly trace: TraceBuilder; readonly finding: Finding }>()
 
@@ -115,18 +117,23 @@ class SoundSearch<Attempt extends SearchAttempt> {
     return { ...report, findings, declarations: [...report.declarations, ...this.#dropped], ...resumed }
   }
 
-  /** First assumes that only the properties have changed. If that fails too, starts over or throws the mismatch. */
+  /** First assumes that only the properties have changed. If that fails too, with either kind of ids, starts over or throws the mismatch. */
   #recover(mismatch: ModelMismatch): void {
-    const { last, setAside } = this.options.checkpoints!
+    const { last, setAside, useFormerIds } = this.options.checkpoints!
     const hasStepProperties = this.properties.some(isStepProperty)
     const obstacle = this.#rejudges ? attributeMismatch(mismatch, hasStepProperties) : findRejudgingObstacle(last!)
     this.#rejudges = obstacle === undefined
     if (obstacle !== undefined) {
-      this.#restartReason = setAside?.(obstacle)
-      if (this.#restartReason === undefined) throw obstacle
-      this.#dropped = []
+      const triesFormerIds = useFormerIds !== undefined && this.#firstObstacle === undefined
+      this.#firstObstacle ??= obstacle
+      useFormerIds?.(triesFormerIds)
+      if (!triesFormerIds) {
+        this.#restartReason = setAside?.(this.#firstObstacle)
+        if (this.#restartReason === undefined) throw this.#firstObstacle
+        this.#dropped = []
+      }
     }
-    this.#attempt = this.#start(this.#rejudges ? last : undefined)
+    this.#attempt = this.#start(this.#restartReason === undefined ? last : undefined)
   }
 
   /** Starts over without the failed reduction. Returns false if the error is for the model's author to fix. */

@@ -76,7 +76,9 @@ async function searchOnce(
   const disk = folder === undefined ? undefined : createSpillFile(folder, memoryLimitBytes)
   const formerDigest = () => protocol.definition.runtime?.formerDigest?.()
   const cluster = () => buildCluster(protocol, options)
-  const checkpoints = checkpoint && openCheckpointStore({ ...checkpoint, formerDigest, cluster }, search, disk)
+  const store = checkpoint && openCheckpointStore({ ...checkpoint, formerDigest, cluster }, search, disk)
+  const useFormerIds = store?.last && (await (await import('./former-ids.js')).formerIdsOf(target.reference))
+  const checkpoints = store && { ...store, useFormerIds }
   const system = checkpoints?.lacksUnsent ? { ...options, faults: { ...options.faults, unsent: 0 } } : options
   const { order } = request
   const exhaustion =
@@ -119,6 +121,8 @@ async function searchOnce(
     // `assertions.ts` will report this as a violation, and takes the states that were judged from this last report.
     if (failedAssertionOf(error) !== undefined) onProgress(exhaustion.report())
     throw error
+  } finally {
+    useFormerIds?.(false)
   }
   if (checkpoints?.lacksUnsent && report.resumed !== undefined)
     report = { ...report, resumed: { ...report.resumed, withoutUnsent: true } }

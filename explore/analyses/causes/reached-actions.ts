@@ -9,6 +9,7 @@ import {
   actionCalls,
   actionInstancesOf,
   type ErasedStep,
+  MirroredView,
   type Repeat,
 } from '../../../kernel/machine-adapter/internal.js'
 import type { CodeRecorder, ProbeListener, Probes } from './probes.js'
@@ -29,17 +30,26 @@ const withKeyFunctions =
     return result
   }
 
+/** The copy in one configuration. */
+interface CopiedSystem {
+  /** By label. */
+  readonly steps: ReadonlyMap<string, ErasedStep>
+  readonly view: MirroredView
+}
+
 export class ReachedActions implements CodeRecorder, ActionListener {
   readonly model: string
   readonly #isReached: Uint8Array
-  /** By configuration and label. */
-  readonly #steps = new WeakMap<object, ReadonlyMap<string, ErasedStep>>()
+  /** By configuration. */
+  readonly #systems = new WeakMap<object, CopiedSystem>()
   /** False once the copy has behaved differently, or a call could not be repeated. */
   #isFaithful = true
 
   constructor(
     readonly copy: AnyMachine,
     readonly probes: Probes,
+    /** Where the values that the copy computes get their ids. Those of the search are `shared` only to resume an old checkpoint. */
+    private readonly tables: 'own' | 'shared' = 'own',
   ) {
     this.model = copy.name
     this.#isReached = new Uint8Array(probes.sites.length)
@@ -63,11 +73,14 @@ export class ReachedActions implements CodeRecorder, ActionListener {
     this.#isFaithful &&= repeat !== undefined
     if (!this.#isFaithful) return
     try {
-      const step = (current: never): unknown => this.#stepsIn(config).get(label)!(current)
+      const { steps, view } = this.probes.during(this.#listener, () => this.#systemIn(config))
+      const step = (): unknown => steps.get(label)!((this.tables === 'own' ? view.variables : variables) as never)
       let hasResult = false
-      repeat!(() => {
-        hasResult = this.probes.during(this.#listener, () => step(variables as never)) !== false || hasResult
-      })
+      view.showing(variables, () =>
+        repeat!(() => {
+          hasResult = this.probes.during(this.#listener, step) !== false || hasResult
+        }),
+      )
       this.#isFaithful &&= hasResult || !isEnabled
     } catch {
       this.#isFaithful = false
@@ -75,8 +88,8 @@ export class ReachedActions implements CodeRecorder, ActionListener {
   }
 
   /** Also runs `init`, whose helpers the actions may share. */
-  #stepsIn(config: object): ReadonlyMap<string, ErasedStep> {
-    const known = this.#steps.get(config)
+  #systemIn(config: object): CopiedSystem {
+    const known = this.#systems.get(config)
     if (known !== undefined) return known
     const system = new MachineSystem(this.copy, { config })
     // The initial value of a function is itself a function, which runs only when the states are built.
@@ -87,8 +100,7 @@ export class ReachedActions implements CodeRecorder, ActionListener {
         withKeyFunctions(step, system.layout.variables),
       ]),
     )
-    this.#steps.set(config, steps)
-    return steps
+    return this.#systems.getOrInsert(config, { steps, view: new MirroredView(system.layout, config) })
   }
 
   readonly #listener: ProbeListener = {

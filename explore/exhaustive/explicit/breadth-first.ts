@@ -66,6 +66,8 @@ export interface Checkpoints {
   readonly rejudges?: boolean
   /** Sets `last` aside and returns a `restartReason`, or returns `undefined` if the mismatch is the user's to resolve. */
   readonly setAside?: (mismatch: ModelMismatch) => string | undefined
+  /** Switches to the way in which earlier releases gave ids to values, and back. It is tried if `last` does not fit otherwise. */
+  readonly useFormerIds?: ((isUsed: boolean) => void) | undefined
   /** Called between batches. Calls `take` if a checkpoint is due. `cut` is given if the search is about to end unfinished. */
   offer(take: () => Checkpoint, cut?: SearchCutoff['by']): void
 }

@@ -20,9 +20,9 @@ import type { ProcessTranslation, UnfinishedProcess } from '../erased-machine.js
 import { machineLayoutOf } from '../fields.js'
 import { GuardedCalls, ImpureCall, isPurityCheckDue } from '../guarded-calls.js'
 import type { AnyMachine } from '../machine.js'
+import { MirroredView } from '../mirrored-view.js'
 import { OUTCOMES_MAX } from '../outcomes.js'
 import { firstOption, lastOption, randomPicker } from '../pickers.js'
-import { MirroredView } from './mirrored-view.js'
 import { isOutcome } from './step-action.js'
 
 /** The parts of a `MachineSystem` that say what can happen. */

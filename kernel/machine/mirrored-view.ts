@@ -1,14 +1,14 @@
 /**
- * Shows actions the state that a property is looking at. Each field is fetched from the property's variables when it is read, so
- * the property depends on exactly those fields.
+ * Shows the state of another view to calls of actions that are no steps of a search. Each field is fetched from that view when it is
+ * read, so a result that is memoised there depends on exactly those fields.
  *
- * The view has its own layout, and so its own tables of values. A trial call of an action therefore never takes an id from the
- * search, whose checkpoints stay valid with other properties.
+ * It has its own layout, and so its own tables of values. Such a call therefore never takes an id from the search, whose checkpoint
+ * could otherwise be resumed only by repeating it.
  */
-import type { Func, Subset } from '../domains.js'
-import type { MachineLayout } from '../fields.js'
-import type { PackedField, Variable } from '../packed-field.js'
-import { VariablesView } from '../variables-view.js'
+import type { Func, Subset } from './domains.js'
+import { type MachineLayout, WIDE } from './fields.js'
+import type { PackedField, Variable } from './packed-field.js'
+import { VariablesView } from './variables-view.js'
 
 type Source = Readonly<Record<string, unknown>>
 
@@ -43,16 +43,26 @@ export class MirroredView extends VariablesView {
   showing<T>(variables: object, act: () => T): T {
     this.#source = variables as Source
     this.#variablesRead.clear()
+    this.read.length = 0
     const result = act()
-    // The guards credited the reads to the actions. Vacuity is judged by what they credit to the property.
+    // The guards credited the reads to the actions. If the caller is a property, its warnings need them too.
     for (const name of this.#variablesRead) Reflect.get(variables, name)
     return result
   }
 
+  /** A value without a domain is in its normal form already, so it needs an id only to be compared. */
+  override valueOf(field: PackedField): unknown {
+    return field.mask === WIDE ? this.#fetch(field) : super.valueOf(field)
+  }
+
   override codeOf(field: PackedField): number {
+    return field.codeOf(this.#fetch(field), this.location)
+  }
+
+  #fetch(field: PackedField): unknown {
     const { variable, select } = this.#origins.get(field)!
     if (!this.read.includes(field)) this.read.push(field)
     this.#variablesRead.add(variable)
-    return field.codeOf(select(this.#source[variable]), this.location)
+    return select(this.#source[variable])
   }
 }
