@@ -29,6 +29,7 @@ import { type UnknownVerdict, unknownVerdict } from '../judging/unknown-cause.js
 import { seededSource } from '../walks/seeded-source.js'
 import { type Copies, findModuleState, type Neighbours } from './call-order.js'
 import { adviseOnDependency, type Dependency, describeDependency, findDependency } from './cause.js'
+import { checkComparedLabels } from './compared-labels.js'
 import { DirectMachine } from './direct-machine.js'
 import {
   type AnswerPair,
@@ -43,7 +44,7 @@ import { DirectProtocol } from './direct-protocol.js'
 import { endsWithObligation } from './obligations.js'
 import { findOutsideReads } from './outside-state.js'
 import {
-  checkComparedLabels,
+  codeOfMachine,
   doubtsOfComparedCollections,
   doubtsOfConstantTests,
   doubtsOfStatefulWrites,
@@ -235,7 +236,7 @@ class Comparison {
   }
 
   noteMachine(system: MachineSystem): void {
-    checkComparedLabels(system, this.properties)
+    if (system.translation !== undefined) checkComparedLabels(system, codeOfMachine(system, this.properties))
     this.noteSourceDoubts(doubtsOfComparedCollections(system, this.properties))
     const gap = unknownVerdict('undecided', NO_OWN_PROPERTY)
     this.#fallbackDoubts.push({ properties: this.properties.filter(standsInForProperties), gap })

@@ -1,14 +1,11 @@
 /** The mistakes in the source of a model or a property that prevent a pass. A violation is still worth finding. */
 import { declarationOf, locationSuffix, type ModelWarning, makeWarning } from '../../kernel/guards/index.js'
-import { type AnyProtocol, modelKind, unknownNameError } from '../../kernel/index.js'
+import { type AnyProtocol, modelKind } from '../../kernel/index.js'
 import type { MachineSystem } from '../../kernel/machine/index.js'
-import { LABEL_VARIABLE } from '../../kernel/machine/processes/index.js'
-import { translationOf } from '../../kernel/machine-adapter/internal.js'
 import {
   type CodePart,
   type CollectionKind,
   findComparedCollections,
-  findComparedStrings,
   findConstantTests,
   findStatefulWrite,
   type LocatedSlip,
@@ -74,24 +71,11 @@ export function doubtsOfComparedCollections(system: MachineSystem, properties: r
   ]
 }
 
-/** Throws `ModelError` if the position of a process is compared with a label that no configuration has. */
-export function checkComparedLabels({ machine, translation }: MachineSystem, properties: readonly AnyProperty[]): void {
-  if (translation === undefined) return
-  const isElsewhere = (label: string): boolean =>
-    Object.values(machine.definition.configs).some((config) => translationOf(machine, config)!.labels.includes(label))
-  for (const code of [codeOfModel(machine), ...properties.map(codeOfProperty)])
-    for (const { text, location } of findComparedStrings(code, LABEL_VARIABLE)) {
-      if (translation.labels.includes(text) || isElsewhere(text)) continue
-      const error = unknownNameError(
-        machine.name,
-        'at to be compared with a label outside blocks',
-        text,
-        translation.labels,
-      )
-      error.message += locationSuffix(location)
-      throw error
-    }
-}
+/** The source of a machine and of its properties. */
+export const codeOfMachine = ({ machine }: MachineSystem, properties: readonly AnyProperty[]): CodePart[] => [
+  codeOfModel(machine),
+  ...properties.map(codeOfProperty),
+]
 
 /** For a model whose module-level state cannot be found by comparing fresh copies. */
 export function doubtsOfStatefulWrites(protocol: AnyProtocol, properties: readonly AnyProperty[]): SourceDoubt[] {

@@ -1,6 +1,7 @@
 /** The domains of a machine's variables. A declared domain is checked at every step, and packs into few bits. */
 
 declare const held: unique symbol
+declare const entries: unique symbol
 
 /** One of finitely many values. */
 export interface OneOf<T> {
@@ -25,6 +26,11 @@ export interface Each<K, T> {
   readonly kind: 'each'
   readonly keys: readonly K[]
   readonly of: OneOf<T> | AnyValue<T>
+}
+
+/** An `Each` whose values depend on the key. `Entry` is a union of pairs of some keys and their values. Only the type differs. */
+export interface EachByKey<Entry extends readonly [unknown, unknown]> extends Each<Entry[0], Entry[1]> {
+  readonly [entries]: Entry
 }
 
 /** A set for each of finitely many keys. */
@@ -97,6 +103,14 @@ export interface Func<K, T, NextT = T> {
   set(key: K, value: NextT): Func<K, T, NextT>
 }
 
+/** The values that a key of this type may have. A key such as `string` may be that of several entries. */
+type ValuesAt<Entry, Key> = Entry extends readonly [infer K, infer T] ? ([Key & K] extends [never] ? never : T) : never
+
+interface FuncByKey<Entry extends readonly [unknown, unknown]> extends Func<Entry[0], Entry[1]> {
+  /** Makes the result depend on this key only. */
+  get<const Key extends Entry[0]>(key: Key): ValuesAt<Entry, Key> & Entry[1]
+}
+
 /** The elements of a set: an array, a `Subset`, or any other collection. A string is not one. */
 type Elements<T> = readonly T[] | (Iterable<T> & object)
 
@@ -108,7 +122,9 @@ type ReadOf<D> =
       : D extends EachSubset<infer K, infer T>
         ? Func<K, Subset<T>, Elements<T>>
         : D extends Each<infer K, infer T>
-          ? Func<K, T>
+          ? D extends EachByKey<infer Entry>
+            ? FuncByKey<Entry>
+            : Func<K, T>
           : D extends AnyValue<infer T>
             ? T
             : never

@@ -22,8 +22,12 @@ export interface ProcessTranslation {
   /** The function that the user wrote. */
   readonly init: ErasedMachine['init']
   readonly locals: readonly string[]
-  /** The values that `at` is declared to have. */
-  readonly labels: readonly string[]
+  /** Each sequence, with its outermost labels. */
+  readonly processes: readonly {
+    readonly name: string
+    readonly ids: readonly unknown[]
+    readonly labels: readonly string[]
+  }[]
   /** Returns `undefined` for a plain action. */
   originOf(action: string, parameters: readonly unknown[]): ActionOrigin | undefined
   /** The steps at which a process may wait forever, such as `relay.Poll`. */

@@ -1,5 +1,5 @@
 /** Programs with processes that must not type-check, and some that must. Checked by tsc; never run. */
-import { type MachineView, oneOf, type Steps, variables } from '../index.js'
+import { type Func, type MachineView, oneOf, type Steps, variables } from '../index.js'
 
 const { machine, sequence } = variables((_: { isCareful: boolean }) => ({ n: oneOf(0, 1), mode: oneOf('on', 'off') }))
 
@@ -53,10 +53,18 @@ export const constrainedByLocal = machine({
       seen.get('a') < 3,
 })
 
+const isAnyDone = <Id, Label>(at: Func<Id, Label>): boolean => at.keys.some((id) => at.get(id) === 'done')
+
 export const inProperties = ({ at, seen, next }: MachineView<typeof typed>): unknown[] => [
   at.get('a') === 'Read' && at.get('solo') === 'done' && at.get(1) === 'Follow' && seen.get('b') > next.get(2),
   // @ts-expect-error a misspelt label
   at.get('a') === 'Raed',
+  // @ts-expect-error the label of another process
+  at.get('solo') === 'Read',
+  // @ts-expect-error the label of another process, for each id of a sequence
+  ([1, 2] as const).some((id) => at.get(id) === 'Switch'),
+  at.get('a') === 'Wait' && at.get(1) === 'Wait' && at.keys.some((id) => at.get(id) === 'Only'),
+  isAnyDone(at),
   // @ts-expect-error a label inside a block
   at.get('a') === 'Inner',
   // @ts-expect-error an unknown id
@@ -90,6 +98,30 @@ export const inSteps = sequence({
   },
 })
 
+export const withPairs = machine({
+  name: 'pairs',
+  configs: { only: { isCareful: true } },
+  init: () => ({ n: 0, mode: 'on' }),
+  processes: () => ({
+    sender: sequence({ for: ['a', 'b'].map((id) => ['sender', id] as const), steps: { Send: () => ({}) } }),
+    receiver: sequence({ for: ['a', 'b'].map((id) => ['receiver', id] as const), steps: { Receive: () => ({}) } }),
+  }),
+})
+export const ofPairs = ({ at }: MachineView<typeof withPairs>): unknown[] => [
+  at.get(['sender', 'a']) === 'Send',
+  // @ts-expect-error the label of another process
+  at.get(['sender', 'a']) === 'Receive',
+]
+
+sequence({
+  locals: { seen: 0 },
+  mayWait: { Read: true, Test: ({ seen, mode }) => seen > 0 && mode === 'off' },
+  steps: { Read: ({ n }) => ({ seen: n }), Test: ({ seen }) => seen > 0 && {} },
+})
+// @ts-expect-error a misspelt label in mayWait
+sequence({ mayWait: { Raed: true }, steps: { Read: () => ({}) } })
+// @ts-expect-error a function of mayWait that returns no boolean
+sequence({ mayWait: { Read: ({ n }) => n }, steps: { Read: () => ({}) } })
 // @ts-expect-error a misspelt local beside a correct one
 sequence({ locals: { seen: 0, sent: 0 }, steps: { Read: ({ n }) => ({ seen: n, snet: 1 }) } })
 // @ts-expect-error a local that is not declared

@@ -23,6 +23,9 @@ type ListProcesses = (config: never) => unknown
 /** Steps read or return these beside the variables and locals. */
 const RESERVED = [LABEL_VARIABLE, 'self', 'goto', 'config']
 
+/** Every command lists the initial states before its first step. More than this many would exhaust the memory without a message. */
+const INITIAL_LOCALS_MAX = 2 ** 20
+
 export function withProcesses(
   machine: DeclaredMachine,
   plain: ErasedMachine,
@@ -58,6 +61,12 @@ export function withProcesses(
 /** An id may be a pair or a record, which compares by content. */
 const textOfId = (id: unknown): string => canonicalText(toJson(id))
 
+/** `at`, the locals and the faults are all indexed by id alone, so two sequences of one node need pairs. */
+const sharedIdAdvice = ({ name, hasParameter }: FlatProcess): string =>
+  hasParameter
+    ? `; to run both for each id, make these pairs, as in for: ids.map((id) => ['${name}', id] as const), and read the id as self[1]`
+    : '; a sequence without `for` has its name as its id, so rename it'
+
 class Translation implements ProcessTranslation {
   readonly locals: readonly string[]
   readonly labels: readonly string[]
@@ -91,7 +100,7 @@ class Translation implements ProcessTranslation {
         if (owners.has(id))
           throw process.error(
             ['for'],
-            `expected a different id for each process, got ${id}, which ${owners.get(id)} has already`,
+            `expected a different id for each process, got ${id}, which ${owners.get(id)} has already${owners.get(id) === process.name ? '' : sharedIdAdvice(process)}`,
           )
         owners.set(id, process.name)
       }
@@ -129,15 +138,23 @@ class Translation implements ProcessTranslation {
 
   /** Combines each result of `init` with each combination of the processes' initial locals. */
   initialValues(starts: readonly unknown[]): unknown[] {
-    let combinations: (readonly [id: string, values: NamedValues])[][] = [[]]
-    for (const process of this.processes)
-      for (const id of process.ids) {
-        const options = process.initialLocalsOf(id).map((locals) => {
+    const optionsById = this.processes.flatMap((process) =>
+      process.ids.map((id) =>
+        process.initialLocalsOf(id).map((locals) => {
           process.checkValues(locals)
           return [textOfId(id), { ...locals, [LABEL_VARIABLE]: process.positions[0]!.label }] as const
-        })
-        combinations = combinations.flatMap((earlier) => options.map((option) => [...earlier, option]))
-      }
+        }),
+      ),
+    )
+    const count = optionsById.reduce((product, { length }) => product * length, 1)
+    if (count > INITIAL_LOCALS_MAX)
+      throw new ModelError(
+        `${this.machine}: processes`,
+        `expected at most ${INITIAL_LOCALS_MAX} combinations of initial locals, got ${count}; give each local one initial value, and let a first step draw it with choose`,
+      )
+    let combinations: (readonly [id: string, values: NamedValues])[][] = [[]]
+    for (const options of optionsById)
+      combinations = combinations.flatMap((earlier) => options.map((option) => [...earlier, option]))
     const names = [LABEL_VARIABLE, ...this.locals]
     const added = combinations.map((entries) => {
       const values = new Map(entries)

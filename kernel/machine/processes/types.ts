@@ -1,5 +1,5 @@
 /** The types of processes, which make a misspelt label, id or local fail to compile. */
-import type { Each, Next, Reading } from '../domains.js'
+import type { Each, EachByKey, Next, Reading } from '../domains.js'
 
 declare const known: unique symbol
 
@@ -95,26 +95,26 @@ type AssignedByGroup<Group> = Group extends unknown
   : never
 type KeysOfOutcome<T> = T extends readonly (infer Outcome)[]
   ? KeysOfOutcome<Outcome>
-  : T extends object
-    ? string extends keyof T
-      ? never
-      : keyof T
-    : never
+  : WrittenKeys<T>
+
+type WrittenKeys<T> = T extends object ? (string extends keyof T ? never : keyof T) : never
 
 /** The compiler's error quotes the reason and the names. */
 type Refusing<Names, Reason extends string> = [Names] extends [never] ? unknown : { readonly [_ in Reason]: Names }
 
 /** The compiler allows surplus keys in the result of a function, so they are looked for in the definition as it is `Written`. */
-export type WithoutUnknownNames<Written, Assignable> = Refusing<
+export type WithoutUnknownNames<Written, Assignable, Label> = Refusing<
   Exclude<AssignedByGroup<Written[keyof Written & ('steps' | 'faults')]>, Assignable | 'goto'>,
   'assigns a name that is neither a variable nor a local'
 > &
+  Refusing<Exclude<WrittenKeys<Written[keyof Written & 'mayWait']>, Label>, 'may wait at an unknown label'> &
   Refusing<Exclude<keyof Written, 'for' | 'locals' | 'steps' | 'faults' | 'mayWait'>, 'has an unknown option'>
 
 type Known<P, Name extends keyof P> = P[Name] extends SequentialProcess ? P[Name][typeof known] : never
 type IdsOf<P, Names extends keyof P> = {
   [Name in Names]: [Known<P, Name>['id']] extends [never] ? Name : Known<P, Name>['id']
 }[Names]
+type LabelsById<P> = { [Name in keyof P]: readonly [IdsOf<P, Name>, Known<P, Name>['label'] | 'done'] }[keyof P]
 type LocalNames<P> = { [Name in keyof P]: keyof Known<P, Name>['locals'] }[keyof P] & string
 type OwnersOf<P, Local> = { [Name in keyof P]: Local extends keyof Known<P, Name>['locals'] ? Name : never }[keyof P]
 type LocalValue<Locals, Local> = Locals extends unknown ? Locals[Local & keyof Locals] : never
@@ -124,7 +124,7 @@ export type AddedVariables<P> = [keyof P] extends [never]
   ? unknown
   : string extends keyof P
     ? unknown
-    : { readonly at: Each<IdsOf<P, keyof P>, Known<P, keyof P>['label'] | 'done'> } & {
+    : { readonly at: EachByKey<LabelsById<P>> } & {
         readonly [Local in LocalNames<P>]: Each<
           IdsOf<P, OwnersOf<P, Local>>,
           LocalValue<Known<P, OwnersOf<P, Local>>['locals'], Local>

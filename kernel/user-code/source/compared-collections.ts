@@ -6,6 +6,7 @@
 import type { SourceLocation } from '../../base/errors.js'
 import { bindingOf, initialValueOf, isAssignee, referencesTo } from './bindings.js'
 import type { LocatedSlip } from './property-lint.js'
+import { type NamedProcess, processesReadBy } from './read-processes.js'
 import {
   calleeNameOf,
   closest,
@@ -89,18 +90,39 @@ function guardsItsUse({ chain }: UsedCode, node: SyntaxNode): boolean {
   return /^(LogicalExpression\.left|ConditionalExpression\.test)$/.test(role) && nodesWithin(parent).some(isUse)
 }
 
+interface ComparedString {
+  readonly text: string
+  /** The whole list, if the string is in one whose `includes` is called, and otherwise only the string. */
+  readonly alternatives: readonly string[]
+  /** The keys of the entry, as far as they are known to be these processes. */
+  readonly read: readonly NamedProcess[] | undefined
+  readonly location: SourceLocation
+}
+
 /** Lists the strings that an entry of a function is compared with, such as `'Wait'` in `at.get(id) === 'Wait'`. */
-export function findComparedStrings(code: UsedCode, variable: string): { text: string; location: SourceLocation }[] {
+export function findComparedStrings(code: UsedCode, variable: string): ComparedString[] {
   const finder = new ComparisonFinder(code, new Map([[variable, 'function']]))
-  const isEntry = (node: SyntaxNode): boolean => {
+  const entryBehind = (node: SyntaxNode): SyntaxNode | undefined => {
     const binding = bindingOf(node)
     const call = binding === undefined || referencesTo(binding).some(isAssignee) ? node : initialValueOf(binding)
     return /^(get|of)$/.test(calleeNameOf(call)) && finder.kindOf(call!.callee!.object) === 'function'
+      ? call
+      : undefined
   }
   return code.nodes.flatMap((node) => {
-    const others = comparedWith(node).filter((other) => stringOf(other) !== undefined)
-    if (others.length === 0 || !isEntry(node)) return []
-    return others.map((other) => ({ text: stringOf(other)!, location: code.chain.locate(other!) }))
+    const compared = comparedWith(node)
+    const others = compared.filter((other) => stringOf(other) !== undefined)
+    const call = others.length === 0 ? undefined : entryBehind(node)
+    if (call === undefined) return []
+    const isListed = node.role === 'CallExpression.arguments'
+    // A list that is partly computed may hold any label.
+    const read = isListed && others.length < compared.length ? undefined : processesReadBy(call)
+    return others.map((other) => ({
+      text: stringOf(other)!,
+      alternatives: (isListed ? others : [other]).map((each) => stringOf(each)!),
+      read,
+      location: code.chain.locate(other!),
+    }))
   })
 }
 
