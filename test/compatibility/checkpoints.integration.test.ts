@@ -78,6 +78,12 @@ test('resumes a checkpoint of a shipped suite that has gained properties, and na
   )
 })
 
+test('resumes a checkpoint of processes that store Records, and judges its states for deadlocks too', async () => {
+  const result = JSON.parse((await resume('records', 'mailbox.ts')).stdout)
+  expect(result).toMatchObject({ verdict: 'valid', distinct: 137, resumed: { states: 57, rejudged: true } })
+  expect(result.properties).toContainEqual(expect.objectContaining({ name: 'no deadlock', verdict: 'valid' }))
+})
+
 test('refuses a checkpoint of another configuration, and leaves it in place', async () => {
   const { stderr, cwd } = await resume('machine', 'specs/two-phase-commit --config six')
   expect(stderr).toContain('expected a checkpoint of this search')

@@ -1,6 +1,6 @@
 /**
- * Checkpoints of release f06a05a. `versioned` and `simulation` are of 87eb26f, `checkout` and `raft-combined` of 0846deb, and
- * `step-properties` of 093e52b.
+ * Checkpoints of release f06a05a. `versioned` and `simulation` are of 87eb26f, `checkout` and `raft-combined` of 0846deb,
+ * `step-properties` of 093e52b, and `records` of 17eea5a.
  */
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
@@ -26,6 +26,7 @@ export function checkpointFiles(name: string, edit = (text: string) => text): Re
   return {
     'search.checkpoint': Buffer.from(edit(saved.toString('latin1')), 'latin1'),
     'job-queue.ts': read('../../examples/job-queue.ts'),
+    'mailbox.ts': read('./checkpoints/mailbox.ts'),
     'tickets.ts': read('./checkpoints/tickets.ts'),
   }
 }

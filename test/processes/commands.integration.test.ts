@@ -1,5 +1,5 @@
 /** The commands that read a model's source or its traces, on a machine with processes. */
-import { readFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
 import { fileWith, quickly } from '../cli/run.js'
@@ -36,6 +36,20 @@ test('a counterexample has the lines of its steps, and can be replayed, explaine
   expect(JSON.parse((await run(`show ${trace} --export itf`)).stdout).vars).toContain('seen')
   await run(`show ${trace} --html page.html`)
   expect(readFileSync(join(cwd, 'page.html'), 'utf8')).toContain('worker.Write(a)')
+})
+
+test('a deadlock is saved, replayed and shown as a page, and a pass says where a process may wait', async () => {
+  const stuck = SOURCE.replace("return { goto: 'start' }", 'return false')
+  const cwd = dirname(fileWith(stuck, 'counter.ts'))
+  const run = (command: string) => quickly(command, { cwd })
+  const found = await run('check counter.ts --config safe --runs 10')
+  expect(found).toMatchObject({ code: 1, stdout: expect.stringMatching(/worker\([ab]\) waits at Write/) })
+  const trace = /replay (\S+)/.exec(found.stdout)![1]!
+  expect(await run(`replay ${trace}`)).toMatchObject({ code: 1, stdout: expect.stringContaining('waits at Write') })
+  await run(`show ${trace} --html page.html`)
+  expect(readFileSync(join(cwd, 'page.html'), 'utf8')).toContain('waits at Write')
+  writeFileSync(join(cwd, 'allowed.ts'), stuck.replace('locals:', 'mayWait: { Write: true }, $&'))
+  expect((await run('exhaust allowed.ts')).stdout).toMatch(/Assumes +a process may wait forever at worker\.Write/)
 })
 
 test('a pass names the step that never ran', async () => {
