@@ -34,14 +34,14 @@ function historyOf(all: readonly Step[][], type: 'info' | 'ok' | 'fail') {
 }
 
 describe.each(['adya', 'biswas-enea'] as const)('by the definitions of %s', (definition) => {
-  test.each(['append', 'w'] as const)('the law holds at every level, with the step %s', (write) => {
+  test.each(['append', 'w'] as const)('the law holds at every level, with the step %s', async (write) => {
     const law = fc.property(transactions(write), (all) => {
       const [unknown, committed, aborted] = (['info', 'ok', 'fail'] as const).map((type) =>
         checkHistory(historyOf(all, type), 'all', { definition }).levels.map(({ verdict }) => verdict),
       )
       expect(unknown).toEqual(committed!.map((verdict, i) => (verdict === 'valid' ? verdict : aborted![i])))
     })
-    fc.assert(law, { seed: 1, numRuns: 200 })
+    await fc.assert(law, { seed: 1, numRuns: 200 })
   })
 })
 

@@ -36,7 +36,7 @@ test('copies share a key only if the sample repeats every kind of operation on o
   expect(keysOf([[put('a', 1), put('a', 2), take('a')]])).toBe(2)
 })
 
-test('whatever is repeated or shrunk is recognised as whole, and shrinking ends', () => {
+test('whatever is repeated or shrunk is recognised as whole, and shrinking ends', async () => {
   const sizes = fc.integer({ min: 1, max: 6 })
   const property = fc.property(fc.constantFrom(...SAMPLES), sizes, sizes, fc.boolean(), (sample, a, b, sharesIds) => {
     const whole = new WholeLists([sample], IDS)
@@ -49,7 +49,7 @@ test('whatever is repeated or shrunk is recognised as whole, and shrinking ends'
       expect(smaller.length + smaller.flat().length).toBeLessThan(lists.length + lists.flat().length)
     }
   })
-  fc.assert(property, { seed: 1 })
+  await fc.assert(property, { seed: 1 })
 })
 
 test.each([

@@ -45,11 +45,14 @@ const traceOf = async (subject: Suite): Promise<Trace> => (await check(subject))
 
 test('a stop among the other streams leaves no pass, since a later one might fail', async () => {
   const subject = program("return Math.random() < 2 ? 'good' : 'bad'")
-  const verdictIfStopped = async (isStopped: boolean) => {
+  const outcomeIfStopped = async (isStopped: boolean) => {
     const stopAfter = (job: Job): boolean => isStopped && 'target' in job && job.target.stream === 1
-    return (await checkInProcess(subject, { quick: true, workers: 1 }, { stopAfter })).outcomes[0]!.verdict
+    return (await checkInProcess(subject, { quick: true, workers: 1 }, { stopAfter })).outcomes[0]!
   }
-  expect([await verdictIfStopped(false), await verdictIfStopped(true)]).toEqual(['valid', 'unknown'])
+  const [finished, stopped] = [await outcomeIfStopped(false), await outcomeIfStopped(true)]
+  expect([finished.verdict, stopped.verdict]).toEqual(['valid', 'unknown'])
+  // Unfinished direct runs withhold the pass too, but only in a check that still has some to make.
+  expect(stopped.ledger.about(neverBad.name).stop).toMatchObject({ by: 'limit' })
 })
 
 describe('a violation on another stream', () => {
