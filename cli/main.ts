@@ -3,6 +3,7 @@ import { Console } from 'node:console'
 import { fstatSync, writeFileSync } from 'node:fs'
 import { ownImage } from '../runner/platform/image/index.js'
 import { EXIT, stackOf } from '../runner/platform/index.js'
+import { fixRegion } from '../runner/workers/index.js'
 import type { CommandIo } from './io.js'
 import { printError } from './print.js'
 import { main } from './program.js'
@@ -56,6 +57,7 @@ function standardOutput(): CommandIo['stdout'] {
 
 export async function startCommandLine(): Promise<void> {
   if (needsRestart()) await restart()
+  fixRegion()
   // Keep a model's logging out of the results.
   globalThis.console = new Console(stderr)
   stdout.on('error', onOutputError)

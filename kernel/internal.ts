@@ -1,7 +1,7 @@
 /** What other folders need of the kernel, but no model does. */
 
 export { isCopied, markCopied } from './base/copied.js'
-export { guardDate } from './guards/ambient.js'
+export { guardDate } from './guards/ambient/hooks.js'
 export { defineInspection } from './guards/inspection.js'
 export { withDurableSends } from './protocol/assumed.js'
 export { addedTimersOf, noteAddedTimers, noteFairness } from './protocol/changes/index.js'

@@ -12,7 +12,8 @@ export function describeValue(value: unknown): string {
   if (isRecord(value)) return 'a Record'
   if (isImmutable3Record(value)) return `a value of Immutable 3 (${UPGRADE_IMMUTABLE})`
   if (isList(value)) return 'a List'
-  const name = value.constructor?.name || 'Object'
+  const tag = String(Reflect.get(value, Symbol.toStringTag))
+  const name = tag.startsWith('Temporal.') ? tag : value.constructor?.name || 'Object'
   if (name === 'Promise') return 'a Promise (async functions are not supported)'
   if (name === 'Object') return 'a plain object'
   if ((name === 'Set' && !isSet(value)) || (name === 'Map' && !isMap(value)))

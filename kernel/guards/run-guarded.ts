@@ -2,7 +2,7 @@
 import { Record } from 'immutable'
 import type { Callee } from '../user-code/location.js'
 import { type GuardScope, guardState } from '../user-code/scope.js'
-import { guardDate, guardEnvironment, hookAmbientInputs } from './ambient.js'
+import { guardDate, guardEnvironment, hookAmbientInputs } from './ambient/hooks.js'
 import { guardEnumeration, hookImmutable } from './immutable-hooks.js'
 
 const host: { env: object } = globalThis.process?.env === undefined ? { env: {} } : globalThis.process

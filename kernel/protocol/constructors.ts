@@ -1,5 +1,7 @@
 /** The `vocabulary` that constructs protocols and their variants. */
+
 import { announce } from '../base/index.js'
+import { expectNoTimes } from '../guards/config-times.js'
 import { installGuards } from '../guards/run-guarded.js'
 import { Declaration } from '../user-code/source/declaration.js'
 import type { GivenFields } from '../vocabulary/fields.js'
@@ -131,6 +133,7 @@ function createWords<V extends VocabularyShape>(additions: Additions): Words<V> 
     protocol: (definition) => {
       const declaration = new Declaration(words.protocol)
       checkProtocol(definition as unknown as ErasedProtocol, declaration)
+      expectNoTimes(definition.name, { configs: definition.configs, fields: definition.fields })
       registerRoles(definition as unknown as ErasedProtocol)
       return declaration.attachTo({ name: definition.name, variant: null, definition: definition as never })
     },
@@ -139,6 +142,7 @@ function createWords<V extends VocabularyShape>(additions: Additions): Words<V> 
       const extended = withAdditions(location, base.definition as unknown as ErasedProtocol, additions)
       const patch = typeof given === 'function' ? given(exposeProtocol(extended) as never) : given
       const definition = patchProtocol(location, extended, patch, additions)
+      expectNoTimes(location, { configs: definition.configs, fields: definition.fields })
       noteAddedTimers(definition, extended, 'variant')
       const declaration = new Declaration(words.variant, base)
       for (const [role, { definition: patched }] of Object.entries(definition.roles))

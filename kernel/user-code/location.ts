@@ -15,7 +15,7 @@ const FRAME =
   /^\s+at (?:async )?(?:.*? \()??((?:file:\/\/|node:|data:\S*\?filePath=|\/|[A-Za-z]:[\\/]).*?):(\d+):(\d+)\)?$/
 /** The guards' own wrappers of methods stand between the user's code and a hook. Their names start with `guarded`. */
 const WRAPPER_NAME = /^guarded[A-Z]/
-const WRAPPER_FRAME = /^\s+at ([\w$]+\.)?guarded[A-Z]/
+const WRAPPER_FRAME = /^\s+at ([\w$ ]+\.)?guarded[A-Z]/
 const isOutsideImmutable = (file: string): boolean => !/\/node_modules\/immutable\/|\/immutable(\.\w+)?\.js$/.test(file)
 const LIBRARY_FOLDER = /^(dist[^/]*|api|checkers|explore|kernel|models|programs|properties|runner|systems|traces)\//
 
@@ -129,13 +129,18 @@ export class CallSites {
 
   #find(hook: Callee, frames: number, isCaller: (file: string) => boolean): SourceLocation | undefined {
     const locate = (): SourceLocation | null => findUserCaller(captureStack(hook, frames), isCaller) ?? null
-    if (sourceHost !== undefined)
-      return this.#locations.getOrInsertComputed(JSON.stringify(locate()), locate) ?? undefined
+    if (sourceHost !== undefined) {
+      const location = locate()
+      return this.#locations.getOrInsert(JSON.stringify(location), location) ?? undefined
+    }
     const site = captureCallSites(hook, frames).find(
       (site) => site.getFileName() && isCaller(site.getFileName()!.replaceAll('\\', '/')) && !isWrapper(site),
     )
     const key = site && `${site.getFileName()}:${site.getLineNumber()}:${site.getColumnNumber()}`
-    return (key && this.#locations.getOrInsertComputed(key, locate)) || undefined
+    if (key === undefined) return undefined
+    // Not `getOrInsertComputed`: it may be `hook`, and its frame would then be the one at which the stack is cut.
+    if (!this.#locations.has(key)) this.#locations.set(key, locate())
+    return this.#locations.get(key) ?? undefined
   }
 }
 

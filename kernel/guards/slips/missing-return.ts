@@ -16,7 +16,7 @@ import {
 import type { NumberConversionGuard } from './number-conversion.js'
 import { separateFromOuter } from './repeated-elements.js'
 
-/** Methods of arrays and Immutable collections whose first argument is a predicate. */
+/** Methods of arrays, iterators and Immutable collections whose first argument is a predicate. */
 export const PREDICATE_METHODS: readonly string[] = [
   'count',
   'every',
@@ -74,7 +74,7 @@ export class MissingReturnGuard {
       guard.numbers.settle()
       if (typeof result === 'boolean' || isExamined) return result
       isExamined = true
-      guard.#examine(test, method, hook, guardedPredicate)
+      guard.#examine(test, result, method, hook, guardedPredicate)
       return result
     }
     this.#lastChecked = guardedPredicate
@@ -86,11 +86,13 @@ export class MissingReturnGuard {
     return test !== undefined && test === this.#lastChecked
   }
 
-  #examine(test: Callee, method: string, hook: Callee, predicate: Callee): void {
+  #examine(test: Callee, result: unknown, method: string, hook: Callee, predicate: Callee): void {
     inspectUnguarded((scope) => {
       const source = String(test)
       if (!this.#problems.has(source)) this.#problems.set(source, findPredicateProblem(source))
-      const problem = this.#problems.get(source)
+      const isBuiltIn = result instanceof Iterator || result instanceof Set || Array.isArray(result)
+      const problem =
+        this.#problems.get(source) ?? (isBuiltIn ? findReturnedCollection(source, NATIVE_MAKER) : undefined)
       // A lazy Seq calls its predicate after the method has returned.
       const location = problem && (this.sites.findCaller(hook) ?? this.sites.findCaller(predicate))
       if (location) scope.refuse(`the callback of .${method}(…) ${problem}`, location)
@@ -104,12 +106,20 @@ function findPredicateProblem(source: string): string | undefined {
   if (code?.async) return 'returns a promise, which counts as true; remove async'
   const result = code?.body as SyntaxNode | undefined
   if (keyName(result) === 'isEmpty') return 'returns the method isEmpty, which counts as true; call it: .isEmpty()'
+  return findReturnedCollection(source, /^(filter|filterNot|map)$/)
+}
+
+/** A user's class may have methods of these names too, so they count only once they have returned a built-in collection. */
+const NATIVE_MAKER =
+  /^(difference|drop|entries|flatMap|intersection|keys|symmetricDifference|take|toArray|union|values)$/
+
+function findReturnedCollection(source: string, maker: RegExp): string | undefined {
+  const result = parseFunction(source)?.body as SyntaxNode | undefined
   // An optional chain may end early, with undefined.
   const isOptional = (node: SyntaxNode | undefined): boolean =>
     node !== undefined && (node.optional === true || isOptional(node.callee ?? node.object))
-  if (result?.callee?.object && /^(filter|filterNot|map)$/.test(calleeNameOf(result)) && !isOptional(result))
-    return `returns the collection that .${calleeNameOf(result)}(…) makes, which counts as true even if it is empty; use .some(…) or .every(…) there`
-  return undefined
+  if (!result?.callee?.object || !maker.test(calleeNameOf(result)) || isOptional(result)) return undefined
+  return `returns the collection that .${calleeNameOf(result)}(…) makes, which counts as true even if it is empty; use .some(…) or .every(…) there`
 }
 
 /** Whether the function with this source has a block as its body, and no `return` with a value in it. */

@@ -8,10 +8,19 @@ import { neverReturnsValue, PREDICATE_METHODS } from './missing-return.js'
 const returnsNothing = (): void => {}
 const newScope = () => new ModelGuards('toy').propertyScope('tested')
 
+function sizeAfter(keys: number[][], insert: (map: Map<number[], unknown>, key: number[]) => unknown): number {
+  const map = new Map()
+  for (const key of keys) insert(map, key)
+  return map.size
+}
+
 test.each<[string, (keys: number[][]) => number]>([
   ['a native Set', (keys) => new Set(keys).size],
   ['an Immutable Set', (keys) => ImmutableSet(keys).size],
   ['a grouping', (keys) => List(keys).groupBy((key) => key).size],
+  ['getOrInsert', (keys) => sizeAfter(keys, (map, key) => map.getOrInsert(key, 0))],
+  ['getOrInsertComputed', (keys) => sizeAfter(keys, (map, key) => map.getOrInsertComputed(key, Array))],
+  ['a union', (keys) => keys.reduce((all, key) => all.union(new Set([key])), new Set<number[]>()).size],
   ['indexOf', (keys) => keys.filter((key, i) => keys.indexOf(key) === i).length],
 ])('tuples in %s are refused exactly if two are equal', async (_, countDistinct) => {
   const tuples = fc.array(fc.array(fc.nat(6), { minLength: 2, maxLength: 2 }), { maxLength: 24, size: 'max' })
@@ -30,6 +39,14 @@ test('an Immutable value in a native collection is refused where an equal one wo
     expect(() => evaluate(slip)).toThrow('a native Set, Map or array')
   expect(evaluate(() => [...new Set([a, b])].every((list) => list.size === 1))).toBe(true)
   expect(evaluate(() => [a, b].indexOf(b))).toBe(1)
+})
+
+test('two Sets of equal tuples are not taken to be disjoint', () => {
+  const isDisjoint = (a: unknown, b: unknown) =>
+    runGuarded(newScope(), () => new Set([a]).isDisjointFrom(new Set([b])), [])
+  const shared = [1, 2]
+  expect(() => isDisjoint([1, 2], [1, 2])).toThrow('an array as a key')
+  expect([isDisjoint([1, 2], [2, 1]), isDisjoint(shared, shared), isDisjoint('a', 'a')]).toEqual([true, false, false])
 })
 
 test('toArray keeps the identity of the elements, and an index may be null', () => {
@@ -59,7 +76,7 @@ test('the built-in methods are replaced during a call, and restored after a refu
   const methods = (): unknown[] => [
     ...methodsOf(Array.prototype, [...PREDICATE_METHODS, 'includes', 'indexOf', 'lastIndexOf']),
     ...methodsOf(Set.prototype, ['add', 'has', 'delete']),
-    ...methodsOf(Map.prototype, ['get', 'set', 'has', 'delete']),
+    ...methodsOf(Map.prototype, ['get', 'set', 'has', 'delete', 'getOrInsert', 'getOrInsertComputed']),
     ...methodsOf(Map, ['groupBy']),
   ]
   const before = methods()

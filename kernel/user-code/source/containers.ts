@@ -9,7 +9,8 @@ interface CopiedMember {
   readonly key: string | undefined
 }
 
-const SAME_ELEMENTS = /^(values|from|slice|filter|concat|sort|reverse|toSorted|toReversed)$/
+const SAME_ELEMENTS =
+  /^(values|from|slice|filter|concat|sort|reverse|toSorted|toReversed|toSpliced|with|toArray|take|drop|union|intersection|difference)$/
 
 const isSpread = ({ type }: SyntaxNode): boolean => type === 'SpreadElement'
 
@@ -63,6 +64,6 @@ export const pairedBy = (call: SyntaxNode): SyntaxNode | undefined =>
 
 /** The collection in `rows.values()` or `Object.values(rows)`. A second argument of `Array.from` maps it to another. */
 function operandOf({ callee, arguments: given }: SyntaxNode): SyntaxNode | undefined {
-  if (!/^(Object|Array)$/.test(callee?.object?.name ?? '')) return callee?.object
+  if (!/^(Object|Array|Iterator)$/.test(callee?.object?.name ?? '')) return callee?.object
   return given!.length === 1 ? given![0] : undefined
 }

@@ -6,7 +6,9 @@ import { parseFunction } from './parse.js'
 import { calleeNameOf, closest, isDiscarded, isFunction, keyName, type SyntaxNode, stringOf } from './tree.js'
 
 const UPDATE = /^(push|unshift|pop|shift|add|clear|(set|update|merge|mergeDeep|delete|remove)(In)?)$/
-export const MUTATION = /^(push|pop|shift|unshift|splice|add|set|delete|clear)$/
+export const MUTATION = /^(push|pop|shift|unshift|splice|fill|copyWithin|add|set|getOrInsert(Computed)?|delete|clear)$/
+/** These store a value only if its key is missing. Immutable has no methods of these names. */
+export const UPSERT = /^getOrInsert(Computed)?$/
 
 export interface StateFields {
   readonly all: ReadonlySet<string | undefined>

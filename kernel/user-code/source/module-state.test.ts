@@ -52,6 +52,13 @@ test.for<Row>([
   ['const free = new Set([1, 2])', 'if (free.has(id)) { free.delete(id); return true }'],
   ['const ids = new Map()', 'if (!ids.has(id)) ids.set(id, ids.size); return ids.get(id)'],
   ['let quorum', 'return (quorum ??= config.servers / 2)'],
+  ['const owners = new Map()', 'return owners.getOrInsert(id, from) === from'],
+  ['const owners = new WeakMap()', 'return owners.getOrInsertComputed(config, () => from) === from'],
+  ['const ids = new Map()', 'return ids.getOrInsert(id, ids.size)'],
+  ['const seen = new Map()', 'seen.getOrInsertComputed(id, () => true)', 'return seen.get(id)'],
+  ['const seen = new Map()', 'seen.getOrInsert(id, id)', 'return seen.has(id)'],
+  ['const tries = new Map()', 'return ++tries.getOrInsert(id, { n: 0 }).n > 2'],
+  ['const voters = new Map()', 'const all = voters.getOrInsert(id, []); all.push(from); return all.length > 1'],
 ])('finds the state in %s; %s', (row) => {
   expect(writeOf(row)).toBeDefined()
 })
@@ -99,6 +106,14 @@ test.for<Row>([
   [
     'const memoise = (f) => { const memo = new Map(); return (n) => { if (!memo.has(n)) memo.set(n, f(n)); return memo.get(n) } }; const of = memoise(build)',
     'return of(id)',
+  ],
+  ['const memo = new Map()', 'return memo.getOrInsert(id, build(id))'],
+  ['const memo = new Map()', 'return memo.getOrInsertComputed(id, (key) => build(key))'],
+  ['const memo = new Map()', 'return memo.getOrInsertComputed(id, build)'],
+  ['const memo = new WeakMap()', 'return memo.getOrInsertComputed(config, () => build(config.servers))'],
+  [
+    'const memo = new Map(); const fib = (n) => n < 2 ? n : memo.getOrInsertComputed(n, () => fib(n - 1) + fib(n - 2))',
+    'return fib(id)',
   ],
   ['let calls = 0', 'calls++', 'calls = calls + 1'],
   ['const calls = new Map()', 'calls.set(id, (calls.get(id) ?? 0) + 1)'],

@@ -7,6 +7,7 @@
  */
 import { bindingOf, initialValueOf, isAssignee, referencesTo } from './bindings.js'
 import { type CallInput, inputsOf, isAmong } from './call-inputs.js'
+import { UPSERT } from './lint.js'
 import { findOuterAccesses, type OuterAccess, overlaps } from './outer-accesses.js'
 import type { OutsideWrite } from './outside-state.js'
 import {
@@ -123,11 +124,14 @@ class OuterValue {
     const beginsEmpty = first === undefined || first.name === 'undefined' || first.raw === 'null'
     const host = closest(node, isFunction)
     const isGuarded =
+      isUpsert(node) ||
       /^(\?\?|\|\|)=$/.test(node.parent.operator ?? '') ||
       nodesWithin(host).some(
         (each) => each.end <= node.start && chain.textOf(each) === chain.textOf(node.object ?? node),
       )
-    const isFlag = operandsOf(node).values.some(({ value }) => typeof value === 'boolean')
+    const isFlag = operandsOf(node)
+      .values.flatMap((each) => (isUpsert(node) && isFunction(each) ? returnedBy(each) : each))
+      .some(({ value }) => typeof value === 'boolean')
     return beginsEmpty && isGuarded && !isFlag && !this.#reads.every((read) => isOnlyTested(read.node))
   }
 
@@ -178,6 +182,9 @@ class OuterValue {
 const isUpdated = ({ role, parent }: SyntaxNode): boolean =>
   role === 'UpdateExpression.argument' || !/^(|\?\?|\|\|)=$/.test(parent.operator ?? '=')
 
+const isUpsert = (node: SyntaxNode): boolean =>
+  node.role === 'CallExpression.callee' && UPSERT.test(keyName(node) ?? '')
+
 const isRemoval = ({ node }: Access): boolean =>
   node.parent.operator === 'delete' || (node.role.endsWith('.callee') && /^(delete|clear)$/.test(keyName(node) ?? ''))
 
@@ -186,7 +193,7 @@ function operandsOf(target: SyntaxNode): { readonly keys: SyntaxNode[]; readonly
   const { parent } = target
   const keys = nodesWithin(target).filter((node) => node.role === 'MemberExpression.property' && node.parent.computed)
   const given = parent.arguments?.filter((each) => each !== target) ?? (parent.right ? [parent.right] : [])
-  return calleeNameOf(parent) === 'set'
+  return calleeNameOf(parent) === 'set' || isUpsert(target)
     ? { keys: [...keys, ...given.slice(0, 1)], values: given.slice(1) }
     : { keys, values: given }
 }

@@ -28,6 +28,9 @@ const DB = `${TABLE}; const db = new Table()`
 test.for<Parameters<typeof declare>>([
   [DB, 'db.save(id)', 'return db.rows.includes(id)'],
   [DB, 'db.save(id)', 'return db.has(id)'],
+  ['const audit = new Map()', 'audit.getOrInsert(id, true)', 'return audit.has(id)'],
+  ['const audit = new Map()', 'audit.getOrInsert(id, []).push(1)', 'return audit.getOrInsert(id, []).length < 2'],
+  ['const all = new Set([{ n: 0 }])', 'for (const row of all.values().toArray()) row.n++', 'return [...all][0].n < 2'],
   [DB, 'db.save(id)', 'return db.all.length > 0'],
   [DB, 'db.rows.push(id)', 'const { rows: saved } = db; return saved.includes(id)'],
   [`${DB}; const store = (table, id) => table.save(id)`, 'db.save(id); store(db, id)', 'return db.has(id)'],

@@ -5,7 +5,7 @@ import { CallChain, type CallSite } from './call-chain.js'
 import { declarationOf } from './declaration.js'
 import { loadSource, type SourceFile } from './file.js'
 import { matchesWithImports } from './imports.js'
-import { isChanged, isNativeCollection } from './lint.js'
+import { isChanged, isNativeCollection, UPSERT } from './lint.js'
 import {
   calleeNameOf,
   closest,
@@ -41,7 +41,7 @@ function codeOf(
 export interface OuterVariable {
   readonly name: string
   readonly location: SourceLocation
-  /** Whether only a helper changes it, with `set`, as one does that memoises its results. */
+  /** Whether only a helper changes it, with `set` or `getOrInsert`, as one does that memoises its results. */
   readonly mayBeCache: boolean
 }
 
@@ -61,7 +61,8 @@ export function findPropertyVariables(
     const isOnlyWritten = (use: SyntaxNode): boolean =>
       changes.includes(use) && isDiscarded(closest(use, ({ role }) => role !== 'MemberExpression.object').parent)
     if (changes.length === 0 || own.every(isOnlyWritten)) return []
-    const mayBeCache = changes.every((use) => keyName(use.parent) === 'set' && !contains(chain.call!, use))
+    const isStore = (method = ''): boolean => method === 'set' || UPSERT.test(method)
+    const mayBeCache = changes.every((use) => isStore(keyName(use.parent)) && !contains(chain.call!, use))
     return { name: variable.name!, location: chain.locate(variable), mayBeCache }
   })
 }
@@ -93,7 +94,9 @@ const usedPromises = new WeakMap<Named, LocatedSlip[]>()
 const mentions = new WeakMap<SourceFile, boolean>()
 
 const mentionsPromises = ({ file }: SourceLocation): boolean =>
-  mentions.getOrInsertComputed(loadSource(file), () => matchesWithImports(file, /\b(async|Promise)\b|\.then\b/))
+  mentions.getOrInsertComputed(loadSource(file), () =>
+    matchesWithImports(file, /\b(async|fromAsync|Promise)\b|\.then\b/),
+  )
 
 /** A predicate cannot wait for a promise, so any use of one is a slip. Starting something and dropping its promise is none. */
 function findUsedPromises(property: Named, site: CallSite | undefined): LocatedSlip[] {
@@ -106,7 +109,7 @@ function findUsedPromises(property: Named, site: CallSite | undefined): LocatedS
     if (callee === undefined || isDiscarded(call) || parent.operator === 'void') return []
     const host = closest(call, isFunction)
     if (!isFunction(host) || host.async === true || /^(then|catch|finally)$/.test(keyName(parent) ?? '')) return []
-    const isBuiltIn = (callee.object ?? callee).name === 'Promise' || calleeNameOf(call) === 'then'
+    const isBuiltIn = (callee.object ?? callee).name === 'Promise' || /^(then|fromAsync)$/.test(calleeNameOf(call))
     const makesPromise = isBuiltIn || isAsync(callee) || (isIteration(call) && call.arguments!.some(isAsync))
     if (!makesPromise) return []
     const problem = `${calleeNameOf(call)}(…) makes a promise, which counts as true, and which a property cannot await`
@@ -115,9 +118,10 @@ function findUsedPromises(property: Named, site: CallSite | undefined): LocatedS
 }
 
 const COMPARISON = /^([!=]==?|[<>]=?)$/
+const TEST = /^(has|includes|equals|is|isEmpty|isSubsetOf|isSupersetOf|isDisjointFrom)$/
 /** Methods that change nothing by themselves. */
 const QUERY =
-  /^(get|getIn|has|includes|equals|is|isEmpty|isSubset|count|first|last|keys|values|valueSeq|keySeq|stateOf|isUp)$/
+  /^(get|getIn|has|includes|equals|is|isEmpty|isSubset|isSubsetOf|isSupersetOf|isDisjointFrom|count|first|last|keys|values|entries|valueSeq|keySeq|stateOf|isUp)$/
 
 const isComparison = (node: SyntaxNode): boolean => node.type === 'BinaryExpression' && COMPARISON.test(node.operator!)
 
@@ -158,7 +162,7 @@ function findLostReturn(node: SyntaxNode): Slip | undefined {
 
 function findUnusedTest(node: SyntaxNode): Slip | undefined {
   const isQuantifier = /^(every|some)$/.test(calleeNameOf(node)) && node.arguments![0]?.expression === true
-  const isTest = isComparison(node) || isQuantifier || /^(has|includes|equals|is|isEmpty)$/.test(calleeNameOf(node))
+  const isTest = isComparison(node) || isQuantifier || TEST.test(calleeNameOf(node))
   if (!isTest || !isDiscarded(node) || mayHaveEffect(node)) return undefined
   return { problem: 'the result of a test is not used', advice: 'return it, with .every(…) in place of .forEach(…)' }
 }

@@ -28,6 +28,10 @@ class VirtualTimer {
   /** The thread's `clearTimeout` calls it. */
   close = (): void => {
     this.callback = undefined
+  };
+
+  [Symbol.dispose](): void {
+    this.close()
   }
 }
 
@@ -117,7 +121,8 @@ export function serveEvents(
       if (event.type === 'init') nodes.set(key, new AwaitingNode(create, event as InitEvent, dateOffsetOf))
       const node = nodes.get(key)!
       const reply = await node.apply(event, drain)
-      const { refused } = node.environment
+      const { refused, misuse } = node.environment
+      if (misuse !== undefined) return { replies, problem: misuse }
       if (refused !== undefined) return { replies, problem: `calls ${refused}(), which cannot be replayed` }
       if (reply === undefined)
         return { replies, problem: `still sets timers after ${FIRINGS_MAX} have fired in one step` }

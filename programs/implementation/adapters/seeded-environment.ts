@@ -1,4 +1,5 @@
 /** Seeded randomness, a virtual clock and a captured console for one node that runs in this process. */
+/// <reference lib="esnext.temporal" />
 import { format } from 'node:util'
 import seedrandom from 'seedrandom'
 import { guardState } from '../../../kernel/guards/index.js'
@@ -16,11 +17,22 @@ const HARMLESS_TICKS = new Set(['doEmitWarning', 'afterWriteTick', 'afterWrite']
 /** Returns the milliseconds that are added to the date of a node. */
 export type DateOffset = (init: InitEvent) => number
 
+/** The environment of the event in progress. */
+let current: SeededEnvironment | undefined
+
+/** Ends the check with an error, and not with a violation, even if the library catches what this throws. */
+export function refuseEvent(problem: string): never {
+  if (current !== undefined) current.misuse ??= problem
+  throw new TypeError(problem)
+}
+
 export class SeededEnvironment {
   /** The lines that the last call logged. */
   private log: string[] = []
   /** The first function that the last call used although it has no substitute. The call may have caught the error. */
   refused: string | undefined
+  /** The first problem that the last call gave to `refuseEvent`. */
+  misuse: string | undefined
   private generator: (() => number) | undefined
   /** Whether the node has read its seed, itself or by drawing a random value. */
   private hasUsedSeed = false
@@ -61,10 +73,13 @@ export class SeededEnvironment {
     this.elapsedMs = (now === undefined ? this.init.restarts * LIFE_MS : now * TICK_MS) + this.events++
     this.log = []
     this.refused = undefined
+    this.misuse = undefined
+    current = this
     const originals = CONSOLE_METHODS.map((name) => console[name])
     for (const name of CONSOLE_METHODS) console[name] = this.capture
     guardState.substitute = this.substitute
     return () => {
+      current = undefined
       guardState.substitute = undefined
       for (const [i, name] of CONSOLE_METHODS.entries()) console[name] = originals[i]!
     }
@@ -87,7 +102,11 @@ export class SeededEnvironment {
       case 'crypto.randomFillSync':
         return this.fill(...(args as [ArrayBufferView, number?, number?]))
       case 'crypto.randomUUID':
-        return 'xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx'.replace(/x/g, () => this.below(16).toString(16))
+        return this.fillDigits('xxxxxxxx-xxxx-4xxx-8xxx-xxxxxxxxxxxx')
+      case 'crypto.randomUUIDv7': {
+        const time = Math.floor(this.dateMs).toString(16).padStart(12, '0')
+        return this.fillDigits(`${time.slice(0, 8)}-${time.slice(8)}-7xxx-8xxx-xxxxxxxxxxxx`)
+      }
       case 'crypto.randomBytes':
         return args.length === 1 ? this.fill(Buffer.alloc(args[0] as number)) : this.refuse(name)
       case 'crypto.randomInt': {
@@ -96,7 +115,17 @@ export class SeededEnvironment {
         return min + this.below(max - min)
       }
       case 'Date.now':
-        return EPOCH_MS + this.dateOffsetMs + this.elapsedMs
+        return this.dateMs
+      case 'Temporal.Now.instant':
+        return this.zonedDate().toInstant()
+      case 'Temporal.Now.zonedDateTimeISO':
+        return this.zonedDate(args[0])
+      case 'Temporal.Now.plainDateTimeISO':
+        return this.zonedDate(args[0]).toPlainDateTime()
+      case 'Temporal.Now.plainDateISO':
+        return this.zonedDate(args[0]).toPlainDate()
+      case 'Temporal.Now.plainTimeISO':
+        return this.zonedDate(args[0]).toPlainTime()
       case 'performance.now':
         return this.elapsedMs
       case 'process.uptime':
@@ -111,6 +140,19 @@ export class SeededEnvironment {
       default:
         return Object.hasOwn(this.others, name) ? this.others[name]!(...(args as never[])) : this.refuse(name)
     }
+  }
+
+  private get dateMs(): number {
+    return EPOCH_MS + this.dateOffsetMs + this.elapsedMs
+  }
+
+  private zonedDate(zone: unknown = 'UTC'): Temporal.ZonedDateTime {
+    return Temporal.Instant.fromEpochMilliseconds(Math.floor(this.dateMs)).toZonedDateTimeISO(zone as string)
+  }
+
+  /** Replaces each `x` with a random hexadecimal digit. */
+  private fillDigits(pattern: string): string {
+    return pattern.replace(/x/g, () => this.below(16).toString(16))
   }
 
   private refuse(name: string): never {
