@@ -6,6 +6,7 @@ import { describeValue, ignoreRejection } from '../../../kernel/value/index.js'
 import type { AdapterEvent, AdapterMessage, AdapterReply, InitEvent } from '../wire.js'
 import { AdapterFailure, adapterOf, type Connection, type ImplementationAdapter } from './adapter.js'
 import { watchPromises } from './promise-watch.js'
+import { findReplyLoss } from './reply-loss.js'
 import { type DateOffset, SeededEnvironment } from './seeded-environment.js'
 
 type Step = (event: AdapterEvent) => AdapterReply
@@ -81,6 +82,7 @@ export class LocalConnection implements Connection {
       throw new ContractError(
         `calls ${environment.refused}(), whose effect would come after the step. Give the library timers and a network that the adapter controls, or run it with jsonLines`,
       )
+    if (environment.misuse !== undefined) throw new ContractError(environment.misuse)
     if (problem !== undefined) throw new ContractError(`${problem}. Run async code with jsonLines`)
     return textOf(environment.complete(reply))
   }
@@ -113,15 +115,11 @@ export function describeException(error: unknown): string {
   return `${stringifyThrown(error)}${site === null ? '' : ` (${site[1]}${site[2]})`}`
 }
 
-/** `JSON.stringify` would turn a Map or a Set into `{}`, and so make different states look equal. */
 function textOf(reply: AdapterReply): string {
+  const loss = findReplyLoss(reply)
+  if (loss !== undefined) throw new ContractError(loss)
   try {
-    return JSON.stringify(reply, (key, value: unknown) => {
-      const isLossy = value instanceof Map || value instanceof Set || value instanceof Promise
-      if (isLossy || ArrayBuffer.isView(value) || (typeof value === 'number' && !Number.isFinite(value)))
-        throw new Error(`'${key}' is ${describeValue(value)}`)
-      return value
-    })
+    return JSON.stringify(reply)
   } catch (error) {
     throw new ContractError(`gave a reply that is not JSON: ${(error as Error).message}`)
   }

@@ -4,7 +4,7 @@ import { hash } from 'node:crypto'
 import { guardState } from '../../../kernel/guards/index.js'
 import { KernelBug, toJson } from '../../../kernel/index.js'
 import { PROGRAM_FACTS, streamOf } from '../../../kernel/vocabulary/streams/index.js'
-import { limitHeapGrowth, stepsUpTo } from '../../shared/index.js'
+import { findConfigLoss, limitHeapGrowth, stepsUpTo } from '../../shared/index.js'
 import type { Driver } from '../adapters/adapter.js'
 import { ADAPTER_PROTOCOL_VERSION, type AdapterReply, type ObservedReply } from '../wire.js'
 import { type EventStep, EventTree, type NodeLife } from './event-tree.js'
@@ -205,6 +205,8 @@ export class ImplementationHost {
   private systemOf({ nodes, config }: HostContext): HostedSystem {
     const known = this.systems.get(nodes)
     if (known !== undefined) return known
+    const loss = findConfigLoss(config)
+    if (loss !== undefined) throw new AdapterError(loss)
     if (this.shared === undefined || this.shared.size > SHARED_STEPS_MAX) {
       if (this.shared !== undefined) limitHeapGrowth()
       this.shared = new EventTree()
@@ -220,14 +222,15 @@ export class ImplementationHost {
   private unguarded<T>(context: HostContext, action: (system: HostedSystem) => T): T {
     const { scope } = guardState
     guardState.scope = undefined
-    const system = this.systemOf(context)
+    let system: HostedSystem | undefined
     try {
+      system = this.systemOf(context)
       const fatal = this.fatalErrors.get(system.scenario)
       if (fatal !== undefined) throw fatal
       return action(system)
     } catch (error) {
       if (!(error instanceof AdapterError)) throw error
-      if (error.isFatal) this.fatalErrors.set(system.scenario, error)
+      if (error.isFatal && system !== undefined) this.fatalErrors.set(system.scenario, error)
       if (scope === undefined) throw error
       return scope.refuse(error.message, undefined)
     } finally {

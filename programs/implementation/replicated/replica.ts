@@ -109,7 +109,7 @@ export class Replica {
     throw new TypeError(`expected invariant to return true or false, got ${describeValue(result)}`)
   }
 
-  private readonly emit = (change: unknown): void => void this.emitted.push(pack(change))
+  private readonly emit = (change: unknown): void => void this.emitted.push(pack(change, 'update'))
 
   private newId(): string {
     return `${this.rank + 1}.${++this.idCount}`
@@ -145,9 +145,15 @@ export class Replica {
     const { type, seen } = this
     this.left[label]--
     if (label === 'send state')
-      this.broadcast({ type: 'state', ...seen.saved(), body: pack(yield type.save!(this.doc)) })
+      this.broadcast({ type: 'state', ...seen.saved(), body: pack(yield type.save!(this.doc), 'save()') })
     else if (label === 'ask for a diff')
-      this.broadcast({ type: 'version', ids: [], after: [], perhaps: [], body: pack(yield type.version!(this.doc)) })
+      this.broadcast({
+        type: 'version',
+        ids: [],
+        after: [],
+        perhaps: [],
+        body: pack(yield type.version!(this.doc), 'version()'),
+      })
     else if (label === 'go offline') this.missed = []
     else if (label === 'prepare two updates') this.isPairNext = true
     else yield* label === 'catch up' ? this.catchUp() : this.reopen()
@@ -155,7 +161,7 @@ export class Replica {
 
   private *reopen(): AwaitingSteps {
     const { type } = this
-    const [saved, id] = [unpack(pack(yield type.save!(this.doc))), `${this.init.node}-1`]
+    const [saved, id] = [unpack(pack(yield type.save!(this.doc), 'save()')), `${this.init.node}-1`]
     this.doc = yield type.load ? type.load(saved, id, this.emit) : type.create(id, this.emit)
     if (!type.load) yield type.merge!(this.doc, saved)
     // They come again, as they would from a server. Otherwise the replica could never be judged again.
@@ -168,13 +174,13 @@ export class Replica {
     this.missed = undefined
     const batch: unknown[] = []
     for (let next = this.takeReady(); next !== undefined; next = this.takeReady()) batch.push(unpack(next.body))
-    if (batch.length > 0) yield this.type.apply!(this.doc, unpack(pack(yield this.type.combine!(batch))))
+    if (batch.length > 0) yield this.type.apply!(this.doc, unpack(pack(yield this.type.combine!(batch), 'combine()')))
   }
 
   private *receive(packet: Packet, from: string): AwaitingSteps {
     const { type, seen } = this
     if (packet.type === 'version') {
-      const body = pack(yield type.diff!(this.doc, unpack(packet.body)))
+      const body = pack(yield type.diff!(this.doc, unpack(packet.body)), 'diff()')
       this.sent.push({ to: from, message: { type: 'diff', ...seen.saved(), body } })
     } else if (packet.type === 'change') (this.missed ?? this.held).push(packet)
     else {

@@ -18,7 +18,7 @@ const values = fc.anything({
 
 test('a value arrives as it was sent', async () => {
   await fc.assert(
-    fc.property(values, (value) => void expect(unpack(pack(value))).toStrictEqual(value)),
+    fc.property(values, (value) => void expect(unpack(pack(value, 'value'))).toStrictEqual(value)),
     { seed: 1, numRuns: 500 },
   )
 })

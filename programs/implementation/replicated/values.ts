@@ -1,4 +1,6 @@
 /** Converts the values of a library to text: exactly for the network, and in a canonical form for comparison. */
+import { describeValue, findLostPart, hidesContent, isTemporal, type LossRule } from '../../../kernel/value/index.js'
+import { refuseEvent } from '../adapters/seeded-environment.js'
 
 type Fields = Record<string, unknown>
 
@@ -21,6 +23,7 @@ function encode(value: unknown): unknown {
   if (value instanceof Map || value instanceof Set)
     return [value instanceof Map ? 'Map' : 'Set', ...[...value].map(encode)]
   if (value instanceof Date) return ['Date', value.getTime()]
+  if (isTemporal(value)) return ['Temporal', value.constructor.name, String(value)]
   return hasToJson(value) ? encode(value.toJSON()) : mapFields(value, encode)
 }
 
@@ -43,6 +46,8 @@ function decode(value: unknown): unknown {
       return new Set(items.map(decode))
     case 'Date':
       return new Date(items[0]!)
+    case 'Temporal':
+      return Temporal[items[0]! as 'Instant'].from(items[1]!)
     default: {
       // A copy, since a small Buffer shares its memory with others.
       const { buffer } = new Uint8Array(Buffer.from(items[0]!, 'base64'))
@@ -52,7 +57,20 @@ function decode(value: unknown): unknown {
   }
 }
 
-export const pack = (value: unknown): string => JSON.stringify(encode(value))
+const lostByEncode: LossRule = (part) => {
+  if (typeof part === 'function' || typeof part === 'symbol') return `a ${typeof part}`
+  if (typeof part !== 'object' || part === null || hasToJson(part) || part instanceof ArrayBuffer) return false
+  if (ArrayBuffer.isView(part) && !(part instanceof DataView)) return false
+  return part instanceof Map || part instanceof Set || !hidesContent(part) ? undefined : describeValue(part)
+}
+
+/** Refuses a value that would not arrive whole. `path` names it in the message. */
+export function pack(value: unknown, path: string): string {
+  const loss = findLostPart(value, path, lostByEncode)
+  if (loss !== undefined) refuseEvent(`cannot send a value: ${loss}. Encode it as the library does for a network`)
+  return JSON.stringify(encode(value))
+}
+
 export const unpack = (text: string): never => decode(JSON.parse(text)) as never
 
 const opaqueError = (what: string): TypeError =>

@@ -26,6 +26,7 @@ import {
   type ClientOperation,
   invokeInput,
   type ModelTimer,
+  mappedJson,
   modelStart,
   noteAssumptions,
   noteReply,
@@ -147,7 +148,7 @@ class Lockstep {
     const expected = this.expectedValue(state, context)
     if (expected === undefined)
       refuseMapping(this.role, `expected ${this.role.name}.value to return a value, got undefined`)
-    const [value, actual] = [textOf(expected), textOf(reply.state)]
+    const [value, actual] = [canonicalText(mappedJson(this.role, 'value', expected)), textOf(reply.state)]
     const paired = pairMessages(effects, reply)
     if (paired.hasUnpaired) noteUnpairedMessage(this.role)
     const mismatch =

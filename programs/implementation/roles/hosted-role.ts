@@ -24,6 +24,7 @@ import {
   type ClientOperation,
   invokeInput,
   type ModelTimer,
+  mappedJson,
   modelStart,
   noteAssumptions,
   noteForeignMessage,
@@ -302,7 +303,7 @@ class HostedHandlers {
 
   private fromModel({ from, ...message }: KernelMessage): string {
     const real = this.mapping.messages?.fromModel?.(message)
-    if (real !== undefined) return JSON.stringify(toJson(real))
+    if (real !== undefined) return JSON.stringify(mappedJson(this.role, 'messages.fromModel', real))
     return refuseMapping(
       this.role,
       `${from}, which the model runs, sent ${message.type} to an implementation; translate it in ${this.role.name}.messages.fromModel`,

@@ -1,4 +1,5 @@
 /** What hosted and compared roles share: events for the adapter, the model's initial state, and notes on assumptions. */
+
 import type { RecordOf } from 'immutable'
 import {
   callUntracked,
@@ -8,6 +9,7 @@ import {
   type WarningCode,
 } from '../../../kernel/guards/index.js'
 import { type ErasedRole, type Json, ModelError, Transition, toJson } from '../../../kernel/index.js'
+import { findLostPart, lostByToJson } from '../../../kernel/value/index.js'
 import type { HostContext, HostEvent, ImplementationHost } from '../events/host.js'
 import type { AdapterAction, AdapterReply } from '../wire.js'
 import type { ModelWords } from './model-words.js'
@@ -73,6 +75,14 @@ export function modelStart(model: ErasedRole, context: HostContext): Transition<
 export function refuseMapping({ name }: RoleSetting, problem: string): never {
   guardState.scope?.refuse(problem, undefined)
   throw new ModelError(name, problem)
+}
+
+/** Converts what the function `option` of a mapping has returned, and refuses what that would lose. */
+export function mappedJson(role: RoleSetting, option: string, value: unknown): Json {
+  const loss = findLostPart(value, 'its result', lostByToJson)
+  return loss === undefined
+    ? toJson(value)
+    : refuseMapping(role, `expected ${role.name}.${option} to return plain data, but ${loss}`)
 }
 
 const noted = new WeakMap<object, Set<string>>()

@@ -1,6 +1,6 @@
 /** HTTP requests as operations of a workload. */
 import { type Json, ModelError } from '../../../kernel/index.js'
-import { describeValue } from '../../../kernel/value/index.js'
+import { describeValue, findLostPart, lostByStringify } from '../../../kernel/value/index.js'
 import { expectKnownOptions } from './options.js'
 
 export interface HttpRequestOptions {
@@ -83,6 +83,9 @@ export function request(line: string, options: HttpRequestOptions = {}): HttpOpe
   )
   if (line.startsWith('CONNECT') || Object.keys(headers ?? {}).some((name) => /^upgrade$/i.test(name)))
     throw new ModelError(line, 'HTTP upgrades and tunnels, such as WebSocket, are not simulated. Use plain requests')
+  const loss = findLostPart(body, 'body', lostByStringify)
+  if (loss !== undefined)
+    throw new ModelError(line, `${loss}, which JSON cannot hold. Convert it to plain data or to text`)
   const value: RequestDetails = JSON.parse(JSON.stringify({ body, headers, save }))
   return { f: line, ...(Object.keys(value).length > 0 && { value }), ...(at !== undefined && { at }) }
 }
