@@ -11,7 +11,6 @@ const check = (name: string, flags = '', cwd = folder()) =>
 
 test.each([
   ['promisesSuccess', 1, "violates 'it succeeds' when the bounds of usual are raised. It was found with 6 timeouts."],
-  ['spins', 2, "makes no progress towards 'it succeeds or fails' when the bounds of usual are raised."],
   ['liesToTwo', 1, 'when the bounds of usual are raised. It was found with 2 replicas and 6 timeouts.'],
   ['skipsFourth', 2, "makes no progress towards 'it succeeds' in a generated world. It was found with 4 replicas."],
   ['skipsFourthEventually', 2, 'in a generated world. It was found with 4 replicas.'],
@@ -23,6 +22,12 @@ test.each([
   expect(code).toBe(exit)
   const again = await shell(`${/^ *To check it there: (?:npx )?(.*)$/m.exec(stdout)![1]!} --workers 1`, { cwd })
   expect(again.code).toBe(exit)
+})
+
+test('a design that spins after its last attempt is unknown', async () => {
+  const { code, stdout } = await check('spins', '--runs 10 --states 0')
+  expect(oneLine(stdout)).toContain("makes no progress towards 'it succeeds or fails' when the bounds of usual are raised")
+  expect(code).toBe(2)
 })
 
 test.each(['assumesBound', 'liesToTwoButHasOne', 'reachesAll'])('%s passes', async (name) => {
