@@ -1,5 +1,5 @@
 /**
- * Shows the state of another view to calls of actions that are no steps of a search. Each field is fetched from that view when it is
+ * Shows the state of another view to calls of actions that are no steps of a search. Each field is taken from that view when it is
  * read, so a result that is memoised there depends on exactly those fields.
  *
  * It has its own layout, and so its own tables of values. Such a call therefore never takes an id from the search, whose checkpoint
@@ -52,14 +52,14 @@ export class MirroredView extends VariablesView {
 
   /** A value without a domain is in its normal form already, so it needs an id only to be compared. */
   override valueOf(field: PackedField): unknown {
-    return field.mask === WIDE ? this.#fetch(field) : super.valueOf(field)
+    return field.mask === WIDE ? this.#valueInSource(field) : super.valueOf(field)
   }
 
   override codeOf(field: PackedField): number {
-    return field.codeOf(this.#fetch(field), this.location)
+    return field.codeOf(this.#valueInSource(field), this.location)
   }
 
-  #fetch(field: PackedField): unknown {
+  #valueInSource(field: PackedField): unknown {
     const { variable, select } = this.#origins.get(field)!
     if (!this.read.includes(field)) this.read.push(field)
     this.#variablesRead.add(variable)

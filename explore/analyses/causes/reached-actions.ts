@@ -3,13 +3,13 @@
  * memoised across jobs, so it listens from its first job on, and reports all that the thread has reached so far.
  */
 import { type AnyMachine, MachineSystem } from '../../../kernel/machine/index.js'
+import { MirroredView } from '../../../kernel/machine/internal.js'
 import {
   type ActionInstance,
   type ActionListener,
   actionCalls,
   actionInstancesOf,
   type ErasedStep,
-  MirroredView,
   type Repeat,
 } from '../../../kernel/machine-adapter/internal.js'
 import type { CodeRecorder, ProbeListener, Probes } from './probes.js'
