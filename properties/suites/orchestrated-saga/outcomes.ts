@@ -76,37 +76,6 @@ export const noRefundAfterPivot = always<SagaView>(
   },
 )
 
-function explainFailedCompensations(view: SagaView, order: string): string[] {
-  const log = view.nodes.orchestrator.find((saga) => saga.order === order)?.log
-  const failed = [
-    ...(log?.includes('failed release') && tickets(view).get(order) === 'reserved' ? ['release'] : []),
-    ...(log?.includes('failed refund') && charges(view).get(order) === 'charged' ? ['refund'] : []),
-  ]
-  return failed.length === 0 ? [] : [`The ${failed.join(' and the ')} failed, and no later attempt succeeded.`]
-}
-
-const wrongResponses = (view: SagaView) =>
-  pairOperations(view.history).filter(({ status, input, output }) => {
-    const order = String(input)
-    // Compensations may follow a failure, but an order that passes the pivot takes effect.
-    if (status === 'fail') return isAssigned(view, order)
-    if (status !== 'ok') return false
-    return output === 'CONFIRMED' ? !isFulfilled(view, order) : output !== 'CANCELLED' || !isCompensated(view, order)
-  })
-
-export const responseMatchesOutcome = always<SagaView>(
-  'the customer is told what becomes of the order',
-  none(wrongResponses),
-  {
-    title: 'the response to the customer matches the outcome of the saga',
-    explain: (view) =>
-      wrongResponses(view).flatMap(({ status, input, output }) => [
-        `The customer was told that the order ${status === 'fail' ? 'has failed' : `is ${output}`}. ${statusText(view, String(input))}`,
-        ...explainFailedCompensations(view, String(input)),
-      ]),
-  },
-)
-
 const partialOrders = (view: SagaView) =>
   knownOrders(view).filter((order) => !isFulfilled(view, order) && !isCompensated(view, order))
 

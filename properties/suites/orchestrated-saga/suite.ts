@@ -28,12 +28,12 @@ import {
   compensationsAreReversed,
   noRefundAfterPivot,
   noSagaStaysOpen,
-  responseMatchesOutcome,
   sagasAreAtomic,
   sagasEnd,
   stepsRunInOrder,
 } from './outcomes.js'
 import { abortsHaveCause, chargesOnce, refundsOnce, stockIsNotOversold, walletMatchesCharges } from './resources.js'
+import { responseComesTrue, responseIsNeverContradicted, responseMatchesOutcome } from './responses.js'
 import { closedChargesAreFinal, pivotIsFinal } from './steps.js'
 
 const crashes = ({ faults }: SagaConfig): boolean => (faults.crash ?? 0) > 0
@@ -81,7 +81,8 @@ export const orchestratedSagaSuite = catalogueSuite(
     refundsOnce,
     noRefundAfterPivot,
     lemma(compensationsAreReversed),
-    responseMatchesOutcome,
+    responseIsNeverContradicted,
+    lemma(responseMatchesOutcome),
     walletMatchesCharges,
     stockIsNotOversold,
     stepsRunInOrder,
@@ -92,6 +93,7 @@ export const orchestratedSagaSuite = catalogueSuite(
     lemma(deadlineAborts),
     sagasAreAtomic,
     chargesAreHonoured,
+    responseComesTrue,
     noSagaStaysOpen,
     everyClientGetsResponse<SagaView>({ needs: ({ ids }) => [...ids.payment, ...ids.restaurant, ...ids.logistics] }),
     sagasEnd,
