@@ -18,6 +18,7 @@ import type { Exhaustive, SearchCounts } from './kinds/exhaustive.js'
 import type { Property } from './kinds/property-types.js'
 import { suite } from './kinds/suite.js'
 import type { Suite, SuiteOptions } from './kinds/suite-types.js'
+import { withAllWeaker } from './kinds/weaker.js'
 // biome-ignore lint/correctness/useImportExtensions: the rule would rewrite .json to .js
 import recorded from './records.json' with { type: 'json' }
 
@@ -44,7 +45,11 @@ export function catalogueSuite<V extends VocabularyShape, R extends Roles<V>, O>
   options: SuiteOptions<Protocol<V, R, O>, ConfigOf<V>, Request<V>> & { readonly summary: string },
 ): Suite {
   const made = suite(protocol, properties, { ...options, simplifiable: properties.map(({ name }) => name) })
-  markShipped(made.protocol, ...made.variants.map((bug) => bug.protocol), ...made.properties.map(predicateOf))
+  markShipped(
+    made.protocol,
+    ...made.variants.map((bug) => bug.protocol),
+    ...withAllWeaker(made.properties).map(predicateOf),
+  )
   return { ...addRecords(made), variants: made.variants.map(addRecords), file: fileCalling(catalogueSuite) }
 }
 

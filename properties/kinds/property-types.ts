@@ -17,10 +17,18 @@ interface Explained<View> {
   readonly explain?: (view: View, past: Past<View>) => string | readonly string[]
 }
 
-/** Where a property applies, where it is expected to be refuted, and how a violation is explained. */
-export interface PropertyOptions<View> extends ConditionOptions<View>, Explained<View> {}
+interface Weakenable<View> {
+  /**
+   * Properties that this one implies. A suite checks them only if it gives this one up with `acceptedAnomalies`, so that a far worse
+   * bug cannot pass as the accepted anomaly. They are declared like any other, and can be accepted in turn.
+   */
+  readonly weaker?: readonly Property<View>[]
+}
 
-export interface Common<View> extends Conditions, Explained<View> {
+/** Where a property applies, where it is expected to be refuted, and how a violation is explained. */
+export interface PropertyOptions<View> extends ConditionOptions<View>, Explained<View>, Weakenable<View> {}
+
+export interface Common<View> extends Conditions, Explained<View>, Weakenable<View> {
   readonly name: string
 }
 

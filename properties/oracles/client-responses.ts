@@ -1,7 +1,7 @@
 /** The property that every client gets a response, for protocols whose operations must all finish. */
 import { type History, pairOperations } from '../../checkers/history/index.js'
 import type { NodeId } from '../../kernel/index.js'
-import { finallyHolds } from '../kinds/property.js'
+import { finallyHolds, sometimes } from '../kinds/property.js'
 import type { Property } from '../kinds/property-types.js'
 
 interface Cluster {
@@ -12,6 +12,8 @@ interface Cluster {
 
 const pendingOperations = ({ history }: Cluster) =>
   pairOperations(history).filter(({ completed }) => completed === undefined)
+
+const hasResponse = ({ history }: Cluster): boolean => history.some(({ type }) => type === 'ok' || type === 'fail')
 
 /** In a quiescent state, a node that is down has crashed permanently. */
 export const isAnyDown = (view: Pick<Cluster, 'isUp'>, nodes: readonly NodeId[]): boolean =>
@@ -33,6 +35,7 @@ export function everyClientGetsResponse<View extends Cluster>(
     (view) => pendingOperations(view).length === 0 || isAnyDown(view, needs?.(view) ?? []),
     {
       ...(only && { only }),
+      weaker: [sometimes<View>('some client gets a response', hasResponse, { ...(only && { only }) })],
       explain: (view, { naming }) =>
         pendingOperations(view).map(
           ({ process, f }) => `${naming.process(process)} invoked ${f}, and never gets a response.`,

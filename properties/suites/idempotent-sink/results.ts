@@ -2,7 +2,7 @@
 import { pairOperations } from '../../../checkers/history/index.js'
 import type { ViewOf } from '../../../kernel/index.js'
 import type { idempotentSink } from '../../../models/idempotent-sink/index.js'
-import { always, finallyHolds, none } from '../../kinds/property.js'
+import { always, finallyHolds, none, sometimes } from '../../kinds/property.js'
 import { isAnyDown } from '../../oracles/client-responses.js'
 
 type View = ViewOf<typeof idempotentSink>
@@ -52,11 +52,21 @@ const lastStarted = ({ history }: View): number =>
 
 const countOfRun = ({ config }: View, run: number): number | undefined => (run === 0 ? 0 : config.runs[run - 1])
 
+const reportEndsWithSomeCount = finallyHolds<View>(
+  'the report ends with the count of some run',
+  (view) => view.config.runs.includes(view.nodes.sink[0]!.orderCount) || view.nodes.sink[0]!.writtenByRun === 0,
+  {
+    only: hasRuns,
+    explain: ({ nodes }) => `The report has an order count of ${nodes.sink[0]!.orderCount}, which no run has counted.`,
+  },
+)
+
 export const reportMatchesRun = always<View>(
   'the report has the count of the run that wrote it',
   (view) => view.nodes.sink.every(({ orderCount, writtenByRun }) => orderCount === countOfRun(view, writtenByRun)),
   {
     only: hasRuns,
+    weaker: [reportEndsWithSomeCount],
     explain: (view) => {
       const { orderCount, writtenByRun } = view.nodes.sink[0]!
       const counted = countOfRun(view, writtenByRun)
@@ -72,12 +82,19 @@ const isReportOfFailedRun = ({ history, nodes }: View): boolean =>
     ({ f, status, input }) => f === 'report' && status === 'fail' && input === nodes.sink[0]!.writtenByRun,
   )
 
+const runSucceeds = sometimes<View>(
+  'the scheduler is told that a run has succeeded',
+  ({ history }) => history.some(({ f, type }) => f === 'report' && type === 'ok'),
+  { only: hasRuns },
+)
+
 /** A timeout leaves the outcome open, so a run that gives up must respond with `abandon`, and not with `fail`. */
 export const failedRunHasNoEffect = always<View>(
   'a run that has failed never writes the report',
   (view) => !isReportOfFailedRun(view),
   {
     only: hasRuns,
+    weaker: [runSucceeds],
     explain: ({ nodes }) =>
       `The scheduler was told that run ${nodes.sink[0]!.writtenByRun} failed, but that run wrote the report.`,
   },

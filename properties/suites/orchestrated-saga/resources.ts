@@ -36,15 +36,22 @@ export const refundsOnce = always<SagaView>('refunded at most once, and only wha
 const paidOrders = (view: SagaView): string[] => ordersWith(charges(view), 'charged')
 const expectedWallet = (view: SagaView): number => view.config.wallet - view.config.price * paidOrders(view).length
 
+const explainWallet = (view: SagaView): string[] => [
+  `The wallet began with ${view.config.wallet} rupees, an order costs ${view.config.price}, and the customer stands charged for ${paidOrders(view).join(' and ') || 'no order'}.`,
+  walletOf(view) === expectedWallet(view)
+    ? `It is overdrawn, at ${walletOf(view)}.`
+    : `It should hold ${expectedWallet(view)}, but holds ${walletOf(view)}.`,
+]
+
 export const walletMatchesCharges = always<SagaView>(
   'money is conserved, and the wallet is never overdrawn',
   (view) => walletOf(view) === expectedWallet(view) && walletOf(view) >= 0,
   {
-    explain: (view) => [
-      `The wallet began with ${view.config.wallet} rupees, an order costs ${view.config.price}, and the customer stands charged for ${paidOrders(view).join(' and ') || 'no order'}.`,
-      walletOf(view) === expectedWallet(view)
-        ? `It is overdrawn, at ${walletOf(view)}.`
-        : `It should hold ${expectedWallet(view)}, but holds ${walletOf(view)}.`,
+    explain: explainWallet,
+    weaker: [
+      always<SagaView>('money is conserved', (view) => walletOf(view) === expectedWallet(view), {
+        explain: explainWallet,
+      }),
     ],
   },
 )

@@ -8,9 +8,17 @@ import type { ViewOf } from '../../../kernel/index.js'
 import { type Entry, type orderSaga, repairedListeners } from '../../../models/order-saga/index.js'
 import { leadsTo } from '../../kinds/liveness.js'
 import type { Past } from '../../kinds/past.js'
-import { always, finallyHolds, none } from '../../kinds/property.js'
+import { always, finallyHolds, none, sometimes } from '../../kinds/property.js'
 import { stepReferences } from '../../oracles/phrases.js'
-import { designOf, holdsInAllDesigns, type OrderSagaConfig, orByDualWrite, refutedIn } from './conditions.js'
+import {
+  designOf,
+  holdsInAllDesigns,
+  mayFail,
+  type OrderSagaConfig,
+  orByDualWrite,
+  reaches,
+  refutedIn,
+} from './conditions.js'
 
 export type OrderSagaView = ViewOf<typeof orderSaga>
 
@@ -281,6 +289,13 @@ export const confirmationIsFinal = always<OrderSagaView>(
   },
 )
 
+const hearsOf = (word: 'confirmed' | 'cancelled', only: (config: OrderSagaView['config']) => boolean) =>
+  sometimes<OrderSagaView>(
+    `the customer hears that an order is ${word}`,
+    ({ nodes }) => nodes.notification[0]!.told.some((text) => text.includes(word)),
+    { only: (config) => designOf(config) !== undefined && only(config) },
+  )
+
 export const customerIsNotified = finallyHolds<OrderSagaView>(
   'the customer hears what becomes of the order',
   (view) => placedOrders(view).every((id) => notificationsOf(view, id).length > 0),
@@ -294,6 +309,10 @@ export const customerIsNotified = finallyHolds<OrderSagaView>(
         'an order whose payment failed is never cancelled, so the customer is never notified',
       ),
     ),
+    weaker: [
+      hearsOf('confirmed', (config) => reaches(config, 'logistics')),
+      hearsOf('cancelled', (config) => designOf(config) !== AS_WRITTEN && mayFail(config, 'payment')),
+    ],
     explain: (view) => `Notifications so far: ${view.nodes.notification[0]!.told.join('; ') || 'none'}.`,
   },
 )

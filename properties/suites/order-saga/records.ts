@@ -3,7 +3,7 @@ import { writtenOnce } from '../../kinds/node-steps.js'
 import { always, finallyHolds, none } from '../../kinds/property.js'
 import { everyStep } from '../../kinds/step.js'
 import { unlessWiped } from '../../oracles/wipes.js'
-import { holdsInAllDesigns, mayCancel, mayFail, orByDualWrite, reaches } from './conditions.js'
+import { holdsInAllDesigns, mayCancel, mayFail, type OrderSagaConfig, orByDualWrite, reaches } from './conditions.js'
 import { notificationsOf, type OrderSagaView, ordersAnswered, outcome, placedOrders } from './promises.js'
 
 function unfoundedStatuses(view: OrderSagaView): string[] {
@@ -48,26 +48,41 @@ export const deadlineCancels = everyStep<OrderSagaView>(
   },
 )
 
-function wrongNotifications(view: OrderSagaView): string[] {
+function falseNotifications(view: OrderSagaView): string[] {
   return placedOrders(view).flatMap((id) => {
     const { status } = outcome(view, id)
     const texts = notificationsOf(view, id)
     if (status === 'CONFIRMED' && ordersAnswered(view, 'fail').includes(id))
       return [`Order ${id} ends as CONFIRMED, but the customer was told that placing it had failed.`]
-    if (new Set(texts).size < texts.length) return [`The customer got the same notification about ${id} twice.`]
     // Other properties require the order to be settled, and the customer to be notified at all.
     if (texts.length === 0 || texts.some((text) => text.includes(String(status).toLowerCase()))) return []
     return [`Order ${id} ends as ${status}, but the customer was told "${id}${texts.at(-1)}".`]
   })
 }
 
+const wrongNotifications = (view: OrderSagaView): string[] => [
+  ...falseNotifications(view),
+  ...placedOrders(view)
+    .filter((id) => new Set(notificationsOf(view, id)).size < notificationsOf(view, id).length)
+    .map((id) => `The customer got the same notification about ${id} twice.`),
+]
+
+const isNotified = (config: OrderSagaConfig): boolean => reaches(config, 'logistics') || mayFail(config, 'inventory')
+
 export const notificationsAreTrue = finallyHolds<OrderSagaView>(
   'the customer is told the true outcome, once',
   none(wrongNotifications),
   {
-    only: (config) => reaches(config, 'logistics') || mayFail(config, 'inventory'),
+    only: isNotified,
     refuted: holdsInAllDesigns,
     explain: wrongNotifications,
+    weaker: [
+      finallyHolds<OrderSagaView>('the customer is told the true outcome', none(falseNotifications), {
+        only: isNotified,
+        refuted: holdsInAllDesigns,
+        explain: falseNotifications,
+      }),
+    ],
   },
 )
 

@@ -14,19 +14,34 @@ const reservedOrders = ({ nodes }: OrderSagaView): string[] =>
 const expectedWallet = (view: OrderSagaView): number => view.config.wallet - view.config.price * paidOrders(view).length
 const expectedStock = (view: OrderSagaView): number => view.config.stock - reservedOrders(view).length
 
+const explainWallet = (view: OrderSagaView): string[] => [
+  `The wallet began with ${view.config.wallet} rupees, an order costs ${view.config.price}, and the customer stands charged for ${paidOrders(view).join(' and ') || 'no order'}.`,
+  walletOf(view) === expectedWallet(view)
+    ? `It is overdrawn, at ${walletOf(view)}.`
+    : `It should hold ${expectedWallet(view)}, but holds ${walletOf(view)}.`,
+]
+
 export const moneyIsConserved = always<OrderSagaView>(
   'money is conserved, and the wallet is never overdrawn',
   (view) => walletOf(view) === expectedWallet(view) && walletOf(view) >= 0,
   {
     refuted: holdsInAllDesigns,
-    explain: (view) => [
-      `The wallet began with ${view.config.wallet} rupees, an order costs ${view.config.price}, and the customer stands charged for ${paidOrders(view).join(' and ') || 'no order'}.`,
-      walletOf(view) === expectedWallet(view)
-        ? `It is overdrawn, at ${walletOf(view)}.`
-        : `It should hold ${expectedWallet(view)}, but holds ${walletOf(view)}.`,
+    explain: explainWallet,
+    weaker: [
+      always<OrderSagaView>('money is conserved', (view) => walletOf(view) === expectedWallet(view), {
+        refuted: holdsInAllDesigns,
+        explain: explainWallet,
+      }),
     ],
   },
 )
+
+const explainStock = (view: OrderSagaView): string[] => [
+  `The stock began at ${view.config.stock}, and an item is reserved for ${reservedOrders(view).join(' and ') || 'no order'}.`,
+  stockOf(view) === expectedStock(view)
+    ? `It is oversold, at ${stockOf(view)}.`
+    : `It should be ${expectedStock(view)}, but is ${stockOf(view)}.`,
+]
 
 export const stockIsConserved = always<OrderSagaView>(
   'stock is conserved, and never oversold',
@@ -34,11 +49,13 @@ export const stockIsConserved = always<OrderSagaView>(
   {
     only: (config) => reaches(config, 'inventory'),
     refuted: holdsInAllDesigns,
-    explain: (view) => [
-      `The stock began at ${view.config.stock}, and an item is reserved for ${reservedOrders(view).join(' and ') || 'no order'}.`,
-      stockOf(view) === expectedStock(view)
-        ? `It is oversold, at ${stockOf(view)}.`
-        : `It should be ${expectedStock(view)}, but is ${stockOf(view)}.`,
+    explain: explainStock,
+    weaker: [
+      always<OrderSagaView>('stock is conserved', (view) => stockOf(view) === expectedStock(view), {
+        only: (config) => reaches(config, 'inventory'),
+        refuted: holdsInAllDesigns,
+        explain: explainStock,
+      }),
     ],
   },
 )

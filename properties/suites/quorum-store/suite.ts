@@ -9,6 +9,7 @@ import * as model from '../../../models/quorum-store/index.js'
 import { quorumStore } from '../../../models/quorum-store/index.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { always, finallyHolds, none, sometimes } from '../../kinds/property.js'
+import { isAnyDown } from '../../oracles/client-responses.js'
 import { hiddenDifference } from '../../oracles/differences.js'
 import { lemma } from '../../oracles/lemma.js'
 import { countPending, explainBlocked } from '../../oracles/operations.js'
@@ -41,9 +42,19 @@ const maxLosses = ({ faults }: QuorumStoreConfig): number => faults.loss ?? 0
 const reachableReplicas = ({ replicas, faults }: QuorumStoreConfig): number =>
   replicas - permanentCrashes(faults) - (faults.loss ?? 0)
 
+const blocksOnlyWhileDown = finallyHolds<View>(
+  'an operation blocks only while a replica is down',
+  (view) => countPending(view) === 0 || isAnyDown(view, view.ids.replica),
+  {
+    only: (config) => config.giveUp === 0 && maxLosses(config) === 0 && largestQuorum(config) <= config.replicas,
+    explain: (view, past) => explainBlocked(view, past, (f) => quorumOf(f, view.config)),
+  },
+)
+
 const answered = finallyHolds<View>('every operation is answered', (view) => countPending(view) === 0, {
   // If clients time out, every operation trivially ends.
   only: ({ giveUp }) => giveUp === 0,
+  weaker: [blocksOnlyWhileDown],
   remedies: ({ faults: { crash = 0 } }) =>
     crash === 0 ? [] : [{ replicas: 2 * crash + 1, readQuorum: crash + 1, writeQuorum: crash + 1 }],
   limitation: 'an operation blocks while fewer replicas are reachable than its quorum',
