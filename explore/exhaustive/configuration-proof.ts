@@ -2,7 +2,7 @@
 import { isSafety } from '../../kernel/base/property-kinds/index.js'
 import { modelKind } from '../../kernel/index.js'
 import { type AnyProperty, propertiesFor, type Suite } from '../../properties/index.js'
-import { expectationIn, isSampledConfig } from '../../properties/internal.js'
+import { expectationIn, isSampledConfig, isSearchedIn } from '../../properties/internal.js'
 import { exhaustVerdictOf } from './explicit/conclude.js'
 import { searchOf, symbolicSearchOf } from './sound-search.js'
 
@@ -18,11 +18,12 @@ const EXCESS_VERTICES = 100_000
 /** A long attempt takes up to about a minute. */
 const LONG = { states: 10_000_000, work: 200_000_000, excessVertices: 1_000_000 }
 
-/** Returns the first search that proves every safety property that is expected to hold, if any does. */
+/** Returns the first search that proves every safety property that `exhaust` includes and that is expected to hold, if any does. */
 export function proveConfiguration(suite: Suite, config: string, isLong = false): Proof | undefined {
   const { protocol } = suite
   const properties = propertiesFor(suite, config).filter(
-    (each) => isSafety(each) && expectationIn(suite, each, config).type === 'holds',
+    (each) =>
+      isSafety(each) && isSearchedIn(suite, each, config) && expectationIn(suite, each, config).type === 'holds',
   )
   if (properties.length === 0 || isSampledConfig(protocol, config)) return undefined
   const options = { system: { config }, reductions: { obsolete: true } }

@@ -5,9 +5,9 @@
  * Source: Ongaro & Ousterhout, "In Search of an Understandable Consensus Algorithm (Extended Version)" (2014), section
  * 7; etcd, "v3.5 data inconsistency postmortem" (2022).
  * Faithful: each server compacts independently, and keeps the index and term of the last discarded entry;
- * InstallSnapshot for a follower that needs discarded entries; a follower that has the snapshot's last entry keeps its
- * log; committing, applying and saving are separate steps; a restart applies only entries after the saved consistent
- * index.
+ * InstallSnapshot for a follower that needs discarded entries, and then the entries after it; a follower that has the
+ * snapshot's last entry keeps its log; committing, applying and saving are separate steps; a restart applies only
+ * entries after the saved consistent index.
  * For omissions and differences from the source, see `faultline list raft-snapshots --verbose`.
  * Assumes: the same as `raft`; saving a database and installing a snapshot are atomic. With `elected`, runs start after
  * the first election.
@@ -17,10 +17,10 @@ import type { NodeId, OpId } from '../../kernel/index.js'
 import { asRestarted, clusterRules, fixedCluster, updateElectionTimer } from '../raft/cluster.js'
 import type { Request } from '../raft/configs.js'
 import { requestVote, startElection, vote } from '../raft/core/election.js'
-import { NoOp, Read, Write } from '../raft/core/log.js'
-import { type From, isLate, type RequestVote } from '../raft/core/messages.js'
+import { lastIndex, NoOp, Read, Write } from '../raft/core/log.js'
+import { type Appended, type From, isLate, type RequestVote } from '../raft/core/messages.js'
 import { Committed, electedSince, ledgerSince } from '../raft/core/observers.js'
-import { appendEntries, appended, replicate } from '../raft/core/replication.js'
+import { appendEntries, appended, replicate, replicateTo } from '../raft/core/replication.js'
 import { apply, hasAllOf, installSnapshot, load, needsSnapshot, save, snapshotOf } from '../raft/core/snapshots.js'
 import { type Core, DURABLE, initialFields, type Start } from '../raft/core/state.js'
 import { findUnknownNode, idsOf } from '../shared/requests.js'
@@ -82,6 +82,19 @@ function answerCandidate(state: Replica, request: From<RequestVote>, core: Core<
   return requestVote(state, request, { ...core, rules: { ...core.rules, isUpToDate } })
 }
 
+/**
+ * A snapshot ends at the saved database, and there are no heartbeats to carry the entries after it. So when a follower that needed one
+ * has advanced, the leader sends what it still lacks.
+ */
+function onAppended(state: Replica, reply: From<Appended>, core: Core<Replica>): Step {
+  const { from } = reply
+  return sequence(appended(state, reply, core), (leader) => {
+    const matched = leader.matchIndex.get(from, 0)
+    const isCatchingUp = needsSnapshot(state, from) && matched > state.matchIndex.get(from, 0)
+    return isCatchingUp && matched < lastIndex(leader) ? next(leader, replicateTo(leader, from, core)) : next(leader)
+  })
+}
+
 const server = role({
   init: (context: Context) =>
     afterEvent(next(Replica(initialFields(context.self, context.nodes.server, context.config))), context),
@@ -93,7 +106,7 @@ const server = role({
     requestVote: onMessage(answerCandidate),
     vote: onMessage((state, reply, core) => vote(state, reply, core)),
     appendEntries: onMessage(appendEntries),
-    appended: onMessage(appended),
+    appended: onMessage(onAppended),
     installSnapshot: onMessage((state, snapshot, core, { rules }) =>
       installSnapshot(state, snapshot, core, rules.hasAllOf),
     ),

@@ -2,6 +2,7 @@
 import type { ViewOf } from '../../../kernel/index.js'
 import { earlyReadIndex, etcd, readsBeforeApply } from '../../../models/etcd/index.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
+import { catchesUp, deliversEverything } from '../../oracles/catch-up.js'
 import { consistencyLattice } from '../../oracles/lattices/index.js'
 import { hasReads, localReadLevels, raftReplica, replicatedLogProperties } from '../../oracles/replicated-log.js'
 
@@ -15,7 +16,14 @@ const levels = consistencyLattice<View>(
   { remedies: [{ reads: 'linearizable' }] },
 )
 
-export const etcdSuite = catalogueSuite(etcd, [...replicatedLogProperties<View>(raftReplica), ...levels], {
+const progress = catchesUp<View>({
+  role: 'server',
+  describe: raftReplica,
+  followersNeed: () => 'commits',
+  only: ({ faults }) => deliversEverything(faults),
+})
+
+export const etcdSuite = catalogueSuite(etcd, [...replicatedLogProperties<View>(raftReplica), ...levels, progress], {
   summary: 'reads at any member of a Raft cluster: linearizable by ReadIndex, or serializable and possibly stale',
   exhaustive: { linearizable: {}, serializable: {}, failover: {} },
   variants: [

@@ -7,7 +7,7 @@ import { hasRecord } from '../../../models/kafka-replication/log.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { history, sometimes } from '../../kinds/property.js'
 import { consistencyLattice } from '../../oracles/lattices/index.js'
-import { staysWritable } from './availability.js'
+import { brokersCatchUp, staysWritable } from './availability.js'
 import { kafkaBugs, kafkaExhaustive } from './exhaustive.js'
 import { kafkaLevelsOf } from './levels.js'
 import { listDurabilityRemedies } from './remedies.js'
@@ -78,6 +78,7 @@ export const kafkaReplicationSuite = catalogueSuite(
     storedOnce,
     storedInOrder,
     staysWritable,
+    brokersCatchUp,
     ...delivery,
     ...levels,
     sometimes('a record is acknowledged', ({ observers }) => !observers.acknowledged.isEmpty()),

@@ -2,6 +2,7 @@
 import type { ViewOf } from '../../../kernel/index.js'
 import { ignoresLastEpoch, kraft, resumesEpoch } from '../../../models/kraft/index.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
+import { catchesUp, deliversEverything } from '../../oracles/catch-up.js'
 import { consistencyLattice } from '../../oracles/lattices/index.js'
 import {
   hasReads,
@@ -22,7 +23,15 @@ const levels = consistencyLattice<View>(
   { limitation: 'a node answers from the metadata that it has fetched so far, and the model has no quorum read' },
 )
 
-export const kraftSuite = catalogueSuite(kraft, [...replicatedLogProperties<View>(raftReplica), ...levels], {
+const progress = catchesUp<View>({
+  role: 'server',
+  describe: raftReplica,
+  followersNeed: () => 'commits',
+  // A restarted follower has two fetches under way, and the older one can displace the other. Kafka then retries; the model does not.
+  only: ({ faults }) => deliversEverything(faults) && !(faults.crash && faults.restart),
+})
+
+export const kraftSuite = catalogueSuite(kraft, [...replicatedLogProperties<View>(raftReplica), ...levels, progress], {
   summary: "Kafka's controller quorum: pull-based replication, truncation at the diverging epoch, and failover",
   exhaustive: { failover: {}, steady: {}, restart: {} },
   variants: [

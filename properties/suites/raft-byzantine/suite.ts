@@ -5,6 +5,7 @@ import { raftByzantine, skipsLogComparison } from '../../../models/raft-byzantin
 import { LIAR } from '../../../models/raft-byzantine/model.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { sometimes } from '../../kinds/property.js'
+import { catchesUp } from '../../oracles/catch-up.js'
 import {
   acknowledgedWritesSurvive,
   committedLogsAgree,
@@ -38,6 +39,7 @@ export const raftByzantineSuite = catalogueSuite(
       limitation,
       refuted: ({ lie, lies, timeouts }) => (lies > 0 && (timeouts > 0 || lie === 'entry') ? REASONS[lie] : undefined),
     }),
+    catchesUp<View>({ role: 'server', describe: raftReplica, only: ({ lies }) => lies === 0 }),
     sometimes('the write is acknowledged', ({ history }) => history.some(({ type }) => type === 'ok')),
   ],
   {

@@ -3,7 +3,9 @@ import type { ViewOf } from '../../../kernel/index.js'
 import { at, type Lease, leaseIgnoresSkew, raftWithLeases, read, write } from '../../../models/raft/index.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { sometimes } from '../../kinds/property.js'
+import { catchesUp, deliversEverything } from '../../oracles/catch-up.js'
 import { consistencyLattice } from '../../oracles/lattices/index.js'
+import { raftReplica } from '../../oracles/replicated-log.js'
 import { safety } from '../raft/invariants.js'
 
 type View = ViewOf<typeof raftWithLeases>
@@ -29,11 +31,20 @@ const levels = consistencyLattice<View>(({ clients, lease, faults: { clock = 0 }
   return isKept ? { strongest: ['linearizable'] } : null
 })
 
+const progress = catchesUp<View>({
+  role: 'server',
+  describe: raftReplica,
+  // Without a no-op, a new leader neither commits nor overwrites the entries of earlier terms.
+  only: ({ faults, noOp }) => noOp && deliversEverything(faults),
+  ignoredTimers: ['election', 'heartbeat', 'retry'],
+})
+
 export const raftLeaseSuite = catalogueSuite(
   raftWithLeases,
   [
     ...safety,
     ...levels,
+    progress,
     sometimes('a leader is replaced', ({ observers }) => observers.elected.size > 1, { only: mayElectSuccessor }),
     sometimes('a leader answers a read from its lease', ({ observers }) => observers.leaseRead !== null, {
       only: readsFromLease,

@@ -5,6 +5,8 @@ import { membersIn } from '../../../models/raft-membership/state.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { sometimes } from '../../kinds/property.js'
 import type { Property } from '../../kinds/property-types.js'
+import { catchesUp, deliversEverything } from '../../oracles/catch-up.js'
+import { raftReplica } from '../../oracles/replicated-log.js'
 import { plainReader } from '../raft/reader.js'
 import * as raft from '../raft/safety.js'
 
@@ -65,6 +67,14 @@ const commits = ({ observers }: View, holds: (members: number) => boolean): bool
 
 const leaderCompleteness = assumingOverlap(raft.leaderCompleteness(plainReader), withoutFix)
 
+const progress = catchesUp<View>({
+  role: 'server',
+  describe: raftReplica,
+  members: ({ log }, { ids, config }) => membersIn(log, ids.server, config).toArray(),
+  // Without the fix, one term can have two leaders.
+  only: ({ faults, waitsForOwnTerm }) => waitsForOwnTerm && deliversEverything(faults),
+})
+
 export const raftMembershipSuite = catalogueSuite(
   raftMembership,
   [
@@ -77,6 +87,7 @@ export const raftMembershipSuite = catalogueSuite(
     raft.termMonotonic,
     raft.commitIndexMonotonic,
     raft.matchIndexMonotonic,
+    progress,
     sometimes('a server is added', (view) => commits(view, (members) => members > view.config.members), {
       only: (config) => asksLeader(config, 'add', `server${config.members + 1}`),
     }),

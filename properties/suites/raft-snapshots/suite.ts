@@ -10,6 +10,7 @@ import {
 } from '../../../models/raft-snapshots/index.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { always, forEachNode, history, sometimes } from '../../kinds/property.js'
+import { catchesUp, deliversEverything } from '../../oracles/catch-up.js'
 import { type Reader, WithWholeLog } from '../raft/reader.js'
 import * as raft from '../raft/safety.js'
 
@@ -71,6 +72,15 @@ const reader: Reader<View> = {
 const leaderCompleteness = raft.leaderCompleteness(reader)
 const onMajority = raft.onMajority(reader)
 
+const progress = catchesUp<View>({
+  role: 'server',
+  describe: (state, id, view) => {
+    const { currentTerm, role, log } = reader.server(state, id, view)
+    return { epoch: currentTerm, leads: role === 'leader', log, committed: log.take(state.lastApplied) }
+  },
+  only: ({ faults }) => deliversEverything(faults),
+})
+
 const CRASHES = 'a server crashes with a write in its saved database'
 const ONE_WRITE = [at('server1', write(1))]
 
@@ -88,6 +98,7 @@ export const raftSnapshotsSuite = catalogueSuite(
       only: ({ clients }) => clients.flat().some(({ f }) => f === 'read'),
       refuted: ({ consistentIndex }) => (consistentIndex === 'with-data' ? undefined : null),
     }),
+    progress,
     sometimes('a log is compacted', ({ nodes }) => nodes.server.some(({ compacted }) => compacted.index > 0), {
       only: compacts,
     }),

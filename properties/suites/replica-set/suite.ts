@@ -9,6 +9,7 @@ import { halfIsEnough, type Member, replicaSet, votesForAnyOplog, write } from '
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { always, forEachPair, none, sometimes } from '../../kinds/property.js'
 import type { Remedy } from '../../kinds/remedy.js'
+import { catchesUp, deliversEverything } from '../../oracles/catch-up.js'
 import { consistencyLattice } from '../../oracles/lattices/index.js'
 import type { Pinned } from '../../oracles/lattices/pinned.js'
 import {
@@ -192,6 +193,22 @@ function levelsOf(config: Config): Pinned<ConsistencyLevel> | null | undefined {
   }
 }
 
+const restarts = ({ faults: { crash = 0, restart = 0 } }: Config): boolean => crash > 0 && restart > 0
+
+/** The primary sends each entry and each commit point once, so a member does not regain what it has lost in a crash. */
+const progress = catchesUp<View, 'member'>({
+  role: 'member',
+  describe: ({ term, role, oplog, commitPoint }) => ({
+    epoch: term,
+    leads: role === 'primary',
+    log: oplog,
+    committed: oplog.take(commitPoint),
+  }),
+  followersNeed: (config) => (config.secondaryReads && !restarts(config) ? 'commits' : 'log'),
+  only: (config) => deliversEverything(config.faults) && (config.journaled !== false || !restarts(config)),
+  searchedIn: ({ elections }) => elections < 2,
+})
+
 export const replicaSetSuite = catalogueSuite(
   replicaSet,
   [
@@ -202,6 +219,7 @@ export const replicaSetSuite = catalogueSuite(
     oplogsMatch,
     committedMatch,
     onePrimary,
+    progress,
     ...consistencyLattice<View>(levelsOf, {
       remedies: [{ writeConcern: 'majority', readConcern: 'majority' }],
       limitation:

@@ -4,9 +4,11 @@ import { FIRST_LEADER } from '../../../models/index.js'
 import { epochBeforeHistory, keepsOwnHistory, type Server, zookeeper } from '../../../models/zookeeper/index.js'
 import { catalogueSuite } from '../../catalogue-suite.js'
 import { always, forEachPair } from '../../kinds/property.js'
+import { catchesUp, deliversEverything } from '../../oracles/catch-up.js'
 import { consistencyLattice } from '../../oracles/lattices/index.js'
 import {
   hasReads,
+  type LogReplica,
   localReadLevels,
   NO_LOST_WRITE,
   readsAfterWrite,
@@ -51,18 +53,25 @@ const levels = consistencyLattice<View>(
   { remedies: ({ timeouts }) => [{ reads: timeouts === 0 ? 'sync' : 'after-write' }] },
 )
 
+const describe = ({ phase, role, acceptedEpoch, history, committed }: Server): LogReplica => ({
+  epoch: acceptedEpoch,
+  leads: role === 'leader' && phase === 'broadcast',
+  log: history,
+  committed: history.take(committed),
+})
+
+const progress = catchesUp<View>({
+  role: 'server',
+  describe,
+  // A server accepts each epoch once. If it has restarted since, or has accepted it from a rival, it waits for the next one.
+  isDetached: (member, leader) => member.acceptedEpoch === leader.acceptedEpoch && member.leader !== leader.leader,
+  followersNeed: () => 'commits',
+  only: ({ faults }) => deliversEverything(faults),
+})
+
 export const zookeeperSuite = catalogueSuite(
   zookeeper,
-  [
-    ...replicatedLogProperties<View>(({ phase, role, acceptedEpoch, history, committed }) => ({
-      epoch: acceptedEpoch,
-      leads: role === 'leader' && phase === 'broadcast',
-      log: history,
-      committed: history.take(committed),
-    })),
-    epochImpliesHistory,
-    ...levels,
-  ],
+  [...replicatedLogProperties<View>(describe), epochImpliesHistory, ...levels, progress],
   {
     summary: 'Zab with recovery: follower reads are stale, and so is a read after sync at a deposed leader',
     exhaustive: { sync: {}, 'follower-reads': {}, 'sync-failover': {}, 'read-after-write': {}, crash: {} },
