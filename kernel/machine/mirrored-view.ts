@@ -29,7 +29,6 @@ function selectorOf({ kind, keys, sets }: Variable, index: number): FieldOrigin[
 
 export class MirroredView extends VariablesView {
   readonly #origins = new WeakMap<PackedField, FieldOrigin>()
-  readonly #variablesRead = new Set<string>()
   #source: Source = {}
 
   constructor(layout: MachineLayout, config: object) {
@@ -39,15 +38,10 @@ export class MirroredView extends VariablesView {
         this.#origins.set(field, { variable: variable.name, select: selectorOf(variable, i) })
   }
 
-  /** Runs `act` while this view shows `variables`. */
-  showing<T>(variables: object, act: () => T): T {
+  /** Shows the state of `variables` from now on. */
+  mirror(variables: object): void {
     this.#source = variables as Source
-    this.#variablesRead.clear()
     this.read.length = 0
-    const result = act()
-    // The guards credited the reads to the actions. If the caller is a property, its warnings need them too.
-    for (const name of this.#variablesRead) Reflect.get(variables, name)
-    return result
   }
 
   /** A value without a domain is in its normal form already, so it needs an id only to be compared. */
@@ -62,7 +56,6 @@ export class MirroredView extends VariablesView {
   #valueInSource(field: PackedField): unknown {
     const { variable, select } = this.#origins.get(field)!
     if (!this.read.includes(field)) this.read.push(field)
-    this.#variablesRead.add(variable)
     return select(this.#source[variable])
   }
 }

@@ -3,7 +3,7 @@ import { listText } from '../../kernel/base/index.js'
 import { ModelError, markShipped } from '../../kernel/index.js'
 import { deadlockFinderOf, type WaitingProcess } from '../../kernel/machine/internal.js'
 import { conditionsOf } from './conditions.js'
-import { declareProperty } from './options.js'
+import { declareBuiltInProperty } from './options.js'
 import type { Property, PropertyOptions, StateProperty } from './property-types.js'
 
 const NAME = 'no deadlock'
@@ -59,7 +59,7 @@ export function noDeadlock<View extends { readonly at: unknown }>(options: Prope
     deadlock: 'listed',
     ...conditionsOf(options),
   }
-  return declareProperty(noDeadlock, options, property)
+  return declareBuiltInProperty(noDeadlock, options, property)
 }
 
 const originOf = (property: object) => (property as Partial<DeadlockProperty<never>>).deadlock

@@ -159,6 +159,17 @@ test('a suite without properties fails on a deadlock, and does not pass without 
   expect([await verdictIn('opposite'), await verdictIn('ordered')]).toEqual(['invalid', 'unknown'])
 })
 
+test('listing it does not turn the steps around it into the code of a property', async () => {
+  const counter = sequence({
+    locals: { seen: 0 },
+    steps: { Read: ({ n, held }) => held.size === 0 && { seen: n }, Write: ({ n, seen }) => seen === n && { n: 1 } },
+  })
+  const suite = machineSuite(machine({ ...base, processes: () => ({ counter }) }), [noDeadlock()])
+  const result = await check(suite, { runs: 5, database: false })
+  expect(result.targets[0]!.properties).toMatchObject([{ name: 'no deadlock', verdict: 'valid' }])
+  expect(JSON.stringify(result)).not.toContain('lost update')
+})
+
 test('a property of the same name does not replace it', () => {
   const suite = machineSuite(transfers, [always('no deadlock', ({ n }) => n === 0)])
   expect(deadlockIn(suite, { config: 'opposite' })).toMatchObject({

@@ -76,11 +76,10 @@ export class ReachedActions implements CodeRecorder, ActionListener {
       const { steps, view } = this.probes.during(this.#listener, () => this.#systemIn(config))
       const step = (): unknown => steps.get(label)!((this.tables === 'own' ? view.variables : variables) as never)
       let hasResult = false
-      view.showing(variables, () =>
-        repeat!(() => {
-          hasResult = this.probes.during(this.#listener, step) !== false || hasResult
-        }),
-      )
+      view.mirror(variables)
+      repeat!(() => {
+        hasResult = this.probes.during(this.#listener, step) !== false || hasResult
+      })
       this.#isFaithful &&= hasResult || !isEnabled
     } catch {
       this.#isFaithful = false

@@ -80,7 +80,8 @@ export class DeadlockFinder {
       )
       return { view, calls: new GuardedCalls(view, guards) }
     })
-    return this.#prepared.view.showing(variables, () => this.#findWaiting())
+    this.#prepared.view.mirror(variables)
+    return this.#findWaiting()
   }
 
   /** Most states are settled by the first action that is enabled, so the costly questions come last. */
