@@ -31,6 +31,11 @@ test.each([
   ['an iterator', 'const all = Array(300).fill(100).values(); while (!all.next().done) await sleep()'],
   ['a linked list', 'let at; for (let i = 0; i < 300; i++) at = { next: at }; while ((at = at.next)) await sleep()'],
   ['a chain of promises', 'await Array(300).fill().reduce((last) => last.then(() => sleep()), sleep())'],
+  ['a list of delays in for await', 'for await (const ms of Array(300).fill(100)) await sleep(ms)'],
+  [
+    'a Temporal deadline',
+    "const end = Temporal.Now.instant().add('PT999999H'); while (Temporal.Instant.compare(Temporal.Now.instant(), end) < 0) await sleep()",
+  ],
   ['chance', 'while (Math.random() > 1e-6) await sleep()'],
 ])('a wait that is bounded by %s is unknown', (_, body) => {
   expect(verdictOf(body)).toBe('unknown')

@@ -69,6 +69,22 @@ describe('what is not simulated is refused by name', () => {
   })
 })
 
+test('a program that sets TZ runs, until it depends on local time', () => {
+  const uses = [
+    'new Date().getHours()',
+    'new Date(2024, 0)',
+    'new Date().toLocaleString()',
+    'Temporal.Now.plainDateISO()',
+  ]
+  const file = writeProgram({
+    'main.mjs': `process.env.TZ = 'Asia/Tokyo'
+      export const main = () => ({ ...[${uses.map((use) => `() => ${use}`)}], utc: () => new Date(0).toISOString() })`,
+  })
+  const sandbox = new Sandbox(file)
+  expect(runMethod(sandbox, 'utc').value).toBe('1970-01-01T00:00:00.000Z')
+  for (const i of uses.keys()) expect(() => runMethod(sandbox, String(i))).toThrow('TZ=Asia/Tokyo is not simulated')
+})
+
 describe('sources of nondeterminism', () => {
   const sandbox = new Sandbox(
     writeProgram({

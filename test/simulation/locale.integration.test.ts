@@ -1,7 +1,4 @@
-/**
- * Tests the sandbox in a process with another locale and time zone. A process cannot change its own locale.
- * @module-tag long
- */
+/** Tests the sandbox in a process with another locale and time zone. A process cannot change its own locale. */
 import { execFileSync } from 'node:child_process'
 import { expect, test } from 'vitest'
 import { useProgramFolders } from './sandbox-driver.js'
@@ -14,6 +11,8 @@ test('a program sees en-US and UTC on a Turkish machine', () => {
       const noon = new Date(2020, 4, 6, 12)
       show.texts = [noon.toJSON(), noon.toLocaleString(), (0.5).toLocaleString('zz')]
       show.texts.push(new Intl.RelativeTimeFormat().format(1, 'day'), ['ç', 'cz'].sort((a, b) => a.localeCompare(b)).join())
+      show.texts.push(Temporal.Instant.from('2020-05-06T23:00Z').toLocaleString(undefined, { dateStyle: 'long' }))
+      show.texts.push(Temporal.PlainDate.from('2020-05-06').toLocaleString(), Temporal.Now.timeZoneId(), navigator.language)
     }`,
   })
   const script = `
@@ -34,6 +33,10 @@ test('a program sees en-US and UTC on a Turkish machine', () => {
     '0.5',
     'in 1 day',
     'ç,cz',
+    'May 6, 2020',
+    '5/6/2020',
+    'UTC',
+    'en-US',
   ])
   for (const [i, text] of outside.entries()) expect(text).not.toBe(inside[i])
 })

@@ -15,6 +15,7 @@ function sizeOf(value: object): number | string {
   if (types.isProxy(value)) return ''
   if (Array.isArray(value)) return value.length
   if (types.isMap(value) || types.isSet(value)) return value.size
+  if (Object.prototype.toString.call(value).startsWith('[object Temporal.')) return String(value)
   return types.isDate(value) ? Date.prototype.getTime.call(value) : ''
 }
 

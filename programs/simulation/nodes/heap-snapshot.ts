@@ -58,6 +58,8 @@ class HeapWalk {
 
   private contentOf(value: object): unknown[] {
     if (types.isProxy(value) || types.isArgumentsObject(value)) throw new Opaque()
+    // Node's source has subclasses of these that do not inherit from the built-in class.
+    if (types.isWeakMap(value) || types.isWeakSet(value) || types.isPromise(value)) throw new Opaque()
     const properties = Reflect.ownKeys(value).map((key) => {
       const { value: held, get, set, writable, enumerable, configurable } = Object.getOwnPropertyDescriptor(value, key)!
       const flags = (writable ? 4 : 0) + (enumerable ? 2 : 0) + (configurable ? 1 : 0)

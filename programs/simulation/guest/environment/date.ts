@@ -1,5 +1,6 @@
 /** A `Date` that reads the clock of the running node, in the time zone UTC whatever the machine's is. */
 import { running } from './running.js'
+import { localTimeZone } from './time-zone.js'
 
 const NativeDate = Date
 const ISO_DATE = /^([+-]\d\d)?\d{4}(-\d\d){0,2}$/
@@ -7,10 +8,18 @@ const ISO_LOCAL_TIME = /\dT\d\d:\d\d(:\d\d(\.\d+)?)?$/i
 const TIME_ZONE = /(?<![a-z])(UTC?|GMT|[ECMP][SD]T|Z)(?![a-z])|:\d\d(\.\d+)?\s*([ap]m\s*)?[+-]\d/i
 const LOCAL_FIELDS = ['FullYear', 'Month', 'Date', 'Hours', 'Minutes', 'Seconds', 'Milliseconds'] as const
 
+/** Turns a function of UTC into the one of local time. */
+const inLocalTime = <Args extends unknown[], T>(ofUtc: (...args: Args) => T) =>
+  function (this: unknown, ...args: Args): T {
+    localTimeZone()
+    return ofUtc.apply(this, args)
+  }
+
 function parse(input: unknown): number {
   const text = String(input)
   if (ISO_DATE.test(text) || TIME_ZONE.test(text.replace(/\(.*\)/, ''))) return NativeDate.parse(text)
-  return NativeDate.parse(ISO_LOCAL_TIME.test(text) ? `${text}Z` : `${text} UTC`)
+  const zone = localTimeZone()
+  return NativeDate.parse(ISO_LOCAL_TIME.test(text) ? `${text}Z` : `${text} ${zone}`)
 }
 
 /** The engine would parse the text of an object, such as an array of one string, in the machine's time zone. */
@@ -23,7 +32,7 @@ function toPrimitive(value: unknown): unknown {
 
 function timeOf(args: unknown[]): unknown {
   if (args.length === 0) return now()
-  if (args.length > 1) return NativeDate.UTC(...(args as [number, number]))
+  if (args.length > 1) return inLocalTime(NativeDate.UTC)(...(args as [number, number]))
   const value = args[0] instanceof NativeDate ? args[0] : toPrimitive(args[0])
   return typeof value === 'string' ? parse(value) : value
 }
@@ -46,13 +55,7 @@ export function installDate(): void {
   }
   Object.defineProperties(SimulatedDate, Object.getOwnPropertyDescriptors(NativeDate))
   Object.assign(globalThis, { Date: Object.assign(SimulatedDate, { now, parse }) })
-  for (const field of LOCAL_FIELDS)
-    Object.assign(prototype, {
-      [`get${field}`]: prototype[`getUTC${field}`],
-      [`set${field}`]: prototype[`setUTC${field}`],
-    })
-  Object.assign(prototype, {
-    constructor: SimulatedDate,
+  const localMethods: Record<string, (this: Date, ...args: never[]) => unknown> = {
     getDay: prototype.getUTCDay,
     getYear(this: Date) {
       return this.getUTCFullYear() - 1900
@@ -66,5 +69,9 @@ export function installDate(): void {
     toString: formatter((words) => `${dateText(words)} ${timeText(words)}`),
     toDateString: formatter(dateText),
     toTimeString: formatter(timeText),
-  })
+  }
+  for (const field of LOCAL_FIELDS)
+    for (const verb of ['get', 'set'] as const) localMethods[verb + field] = prototype[`${verb}UTC${field}`]
+  for (const [name, method] of Object.entries(localMethods)) Reflect.set(prototype, name, inLocalTime(method))
+  prototype.constructor = SimulatedDate
 }

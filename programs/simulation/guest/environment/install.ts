@@ -26,8 +26,6 @@ interface Instance extends NodeInstance {
   readonly scope: ModuleScope
 }
 
-const createScope = (): ModuleScope => ({ program: undefined, modules: new Map(), changes: [] })
-
 function installGlobals(): void {
   installStackTraces()
   installErrorClasses()
@@ -59,6 +57,8 @@ function installGlobals(): void {
 export function installEnvironment(host: Host, createNode: () => SteppedNode): Guest {
   running.host = host
   installGlobals()
+  const timeZone: string | undefined = JSON.parse(host.variables).TZ
+  const createScope = (): ModuleScope => ({ program: undefined, modules: new Map(), timeZone, changes: [] })
   const sharedScope = host.sharedModules ? createScope() : undefined
   const started = new WeakSet<SteppedNode>()
   let node: SteppedNode

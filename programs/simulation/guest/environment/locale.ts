@@ -1,4 +1,5 @@
 /** Makes `Intl` and the `toLocale` methods default to en-US, UTC and the clock of the running node. */
+import { localTimeZone } from './time-zone.js'
 
 type Locales = Parameters<typeof Intl.getCanonicalLocales>[0]
 type Method = (this: unknown, ...args: unknown[]) => unknown
@@ -11,7 +12,7 @@ const withDefaultLocale = (locales: unknown) =>
 
 function withDefaultZone(options: unknown): unknown {
   if ((options as Intl.DateTimeFormatOptions | undefined)?.timeZone !== undefined) return options
-  return Object.create(options === undefined ? null : Object(options), { timeZone: { value: 'UTC' } })
+  return Object.create(options === undefined ? null : Object(options), { timeZone: { value: localTimeZone() } })
 }
 
 function mapArguments(owner: object, name: string, map: (...args: unknown[]) => unknown[]): void {

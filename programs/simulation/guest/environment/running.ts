@@ -13,6 +13,8 @@ export interface ModuleScope {
   imports?: Readonly<Record<string, () => unknown>>
   /** The exports of library parts by `./name.js`, and of `node:` modules by name. */
   readonly modules: Map<string, unknown>
+  /** The value of `process.env.TZ`. */
+  timeZone: string | undefined
   /** The changes that this code made to the global object and the built-ins. */
   changes: readonly BuiltInChange[]
 }

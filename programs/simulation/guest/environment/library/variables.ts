@@ -32,10 +32,18 @@ function ownKeys(target: object): (string | symbol)[] {
 }
 
 /** As in Node, every value becomes a string. */
-const set = (target: object, key: string | symbol, value: unknown): boolean => Reflect.set(target, key, `${value}`)
+function set(target: object, key: string | symbol, value: unknown): boolean {
+  if (key === 'TZ') running.scope.timeZone = `${value}`
+  return Reflect.set(target, key, `${value}`)
+}
+
+function deleteProperty(target: object, key: string | symbol): boolean {
+  if (key === 'TZ') running.scope.timeZone = undefined
+  return Reflect.deleteProperty(target, key)
+}
 
 const values: object = JSON.parse(running.host.variables)
-const initial = new Proxy(values, { get, has, ownKeys, set })
+const initial = new Proxy(values, { deleteProperty, get, has, ownKeys, set })
 let current: unknown = initial
 
 function getEnvironment(): unknown {
