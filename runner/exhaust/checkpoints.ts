@@ -296,7 +296,7 @@ function read(
       program !== programOf(search)
     if (program !== programOf(search) && (program === undefined || program !== formerDigest?.()))
       throw new UsageError(
-        `expected the simulated program to be as it was when ${file} was written, but its code has changed: start a new search in another folder`,
+        `expected the simulated program to be as it was when ${file} was written, but its code has changed, or the way in which Faultline bundles it: start a new search in another folder`,
       )
     const difference = compareSearches(value.search, search)
     if (difference === 'request' || (difference === 'model' && !isOtherVersion))
