@@ -3,9 +3,9 @@
  * loses its expectations when the suite is made, so every check and search treats it like any other that must hold.
  */
 import { shownNames, suggestName } from '../../kernel/base/index.js'
-import { ModelError } from '../../kernel/index.js'
+import { type AnyProtocol, ModelError } from '../../kernel/index.js'
 import { describeValue } from '../../kernel/value/index.js'
-import { inheritedFrom, isAccepted, variedProtocols } from './origin/index.js'
+import { inheritedFrom, isAccepted, isListedByBase, isRepaired, variedProtocols } from './origin/index.js'
 import type { AnyProperty } from './property-types.js'
 import type { Suite } from './suite-types.js'
 import { findProperty, isWaived } from './waivers.js'
@@ -13,36 +13,54 @@ import { findProperty, isWaived } from './waivers.js'
 /** The named configurations in which the suite permits a violation of the property. */
 type ViolatingConfigs = (property: AnyProperty) => readonly string[]
 
-/** By the definition of a protocol: the names that its suites list in `repaired`. */
-const promises = new WeakMap<object, readonly string[]>()
+/** For each repaired property, by name: the configurations that test the repair. */
+type Repairs = NonNullable<Suite['repairedIn']>
 
-/** Returns the suite with the repairs that its option `repaired` lists, and with those that its bases have promised. */
-export function withRepairs(suite: Suite, given: unknown, violatingConfigs: ViolatingConfigs): Suite {
-  const { protocol, properties } = suite
-  const inherited = inheritedRepairs(suite)
+/**
+ * The promise belongs to the design, so its definition carries it, and a variant finds it through its base. The key is not
+ * enumerable, because a protocol that is made by spreading the definition is another design.
+ */
+const PROMISED = Symbol.for('faultline.repaired')
+
+const promisesOf = ({ definition }: AnyProtocol): Repairs => Reflect.get(definition, PROMISED) ?? {}
+
+/** Returns the suite with the repairs that its option `repaired` lists, and with those that its bases have promised so far. */
+export function withRepairs(declared: Suite, given: unknown, violatingConfigs: ViolatingConfigs): Suite {
+  const suite = withInheritedRepairs(declared)
+  if (given === undefined) return suite
   const isRepairable = (property: AnyProperty): boolean =>
-    inherited.includes(property.name) || violatingConfigs(property).length > 0
-  const own = given === undefined ? [] : resolveRepairs(suite, given, isRepairable)
-  const repaired = [...new Set([...inherited, ...own])]
-  if (repaired.length === 0) return suite
-  promises.set(protocol.definition, [...(promises.get(protocol.definition) ?? []), ...own])
-  return {
-    ...suite,
-    repaired,
-    repairedIn: Object.fromEntries(
-      properties.filter(({ name }) => repaired.includes(name)).map((each) => [each.name, violatingConfigs(each)]),
-    ),
-    properties: properties.map((each) => (repaired.includes(each.name) ? withoutExpectations(each) : each)),
-  }
+    isRepaired(suite, property.name) || violatingConfigs(property).length > 0
+  const names = resolveRepairs(suite, given, isRepairable)
+  const added = suite.properties.filter(({ name }) => names.includes(name) && !isRepaired(suite, name))
+  const repairs = Object.fromEntries(added.map((each) => [each.name, violatingConfigs(each)]))
+  const made = withPromises(suite, repairs)
+  const own = Object.fromEntries(names.map((name) => [name, made.repairedIn![name]!]))
+  const value = { ...promisesOf(suite.protocol), ...own }
+  Object.defineProperty(suite.protocol.definition, PROMISED, { value, configurable: true })
+  return made
 }
 
-/** A variant keeps the promises of its bases, unless it gives up the property or states an expectation of its own. */
-function inheritedRepairs(suite: Suite): string[] {
-  const promised = variedProtocols(suite.protocol).flatMap(({ definition }) => promises.get(definition) ?? [])
-  return suite.properties
-    .filter(({ name }) => promised.includes(name) && !isAccepted(suite, name))
-    .filter((property) => inheritedFrom(suite, property) !== undefined)
-    .map(({ name }) => name)
+/**
+ * A variant keeps the promises of its bases, unless it gives up the property or states an expectation of its own. The suite of
+ * a base may be declared after the variant's, so whoever loads a suite calls this again. It returns the same suite if nothing is new.
+ */
+export function withInheritedRepairs(suite: Suite): Suite {
+  const promised: Repairs = Object.assign({}, ...variedProtocols(suite.protocol).map(promisesOf))
+  const added = suite.properties
+    .filter(({ name }) => Object.hasOwn(promised, name) && !isRepaired(suite, name) && !isAccepted(suite, name))
+    .filter((property) => inheritedFrom(suite, property) !== undefined || isListedByBase(suite, property))
+  return withPromises(suite, Object.fromEntries(added.map(({ name }) => [name, promised[name]!])))
+}
+
+function withPromises(suite: Suite, repairs: Repairs): Suite {
+  const names = Object.keys(repairs)
+  if (names.length === 0) return suite
+  return {
+    ...suite,
+    repaired: [...(suite.repaired ?? []), ...names],
+    repairedIn: { ...suite.repairedIn, ...repairs },
+    properties: suite.properties.map((each) => (names.includes(each.name) ? withoutExpectations(each) : each)),
+  }
 }
 
 /** Validates the option, which may have titles too, and returns the names of its properties. */

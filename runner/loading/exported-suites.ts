@@ -3,7 +3,7 @@ import { isCollection, isRecord, isSeq } from 'immutable'
 import { hasPlainPrototype } from '../../kernel/base/index.js'
 import { declarationOf } from '../../kernel/guards/index.js'
 import type { MachineSuite, Suite } from '../../properties/index.js'
-import { checkProved, suiteOf } from '../../properties/internal.js'
+import { checkProved, suiteOf, withInheritedRepairs } from '../../properties/internal.js'
 
 /** The way from a file's exports to a value. A string is a property, and a number is a position among `values()`. */
 export type ExportPath = readonly (string | number)[]
@@ -90,9 +90,9 @@ function* membersOf(container: object): Iterable<Member> {
   }
 }
 
-/** Returns a suite as it is and a machine suite as a protocol suite; undefined for any other value. */
+/** Returns a suite with all the repairs that its bases have promised by now, and a machine suite as a protocol suite; undefined for any other value. */
 export function asSuite(value: unknown): Suite | undefined {
-  const suite = isMachineSuite(value) ? suiteOf(value) : isSuite(value) ? value : undefined
+  const suite = isMachineSuite(value) ? suiteOf(value) : isSuite(value) ? withInheritedRepairs(value) : undefined
   // The option may have been added with a spread, and that of a machine needs the adapted properties.
   if (suite !== undefined) checkProved(suite)
   return suite

@@ -3,6 +3,7 @@ import { resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { protocolName } from '../../kernel/index.js'
 import type { Suite } from '../../properties/index.js'
+import { withInheritedRepairs } from '../../properties/internal.js'
 import { formatTrace, parseTraceOfAny, rememberSecretsInTrace, type Trace } from '../../traces/index.js'
 import type { WithTraces } from '../counterexamples/result.js'
 import { asPrinted, parseArgument } from '../options/library-call.js'
@@ -20,7 +21,9 @@ export const SUITE_PARSER: OptionParser<Suite> = { expected: 'a suite(protocol, 
 export const isShippedSuite = async (suite: Suite): Promise<boolean> =>
   (await shippedSuite(suite.protocol.name)) === suite
 
-export async function inMemorySuite(suite: Suite, origin: string | null = suite.file): Promise<InMemorySuite> {
+export async function inMemorySuite(given: Suite, origin: string | null = given.file): Promise<InMemorySuite> {
+  // Vitest declares the tests of a suite before the rest of their file has run.
+  const suite = withInheritedRepairs(given)
   const path = optionTypes.path.parse(origin)
   // A modified copy of a shipped suite names a chunk of the build, which is not a model file.
   const isInBuild = path?.startsWith(fileURLToPath(new URL('dist/', PACKAGE)))

@@ -2,7 +2,9 @@
 import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import { propertyTestName } from '../../api/vitest-names.js'
+import type { ViewOf } from '../../kernel/index.js'
 import { always, type Suite, suite } from '../../properties/index.js'
+import { ToyState, toy, toyWords } from '../protocols.js'
 import { base, keepsAcknowledged, storedValueOf, type View, words } from './one-put.js'
 
 const { variant, next, send } = words
@@ -60,6 +62,69 @@ describe('a variant of the repaired design', () => {
   test('may repeat the promise, or give it up', async () => {
     expect(await isAsExpected(suite(cappedAt(99, design), properties as never, REPAIRED))).toBe(true)
     expect(await isAsExpected(suite(broken, inherited, { acceptedAnomalies: { small: 'one more fits' } }))).toBe(true)
+  })
+})
+
+describe('a variant whose suite is declared before that of the repaired design', () => {
+  function declaredFirst(limit: number, options = {}): Suite {
+    const design = cappedAt(100)
+    const early = suite(cappedAt(limit, design), inherited, options)
+    suite(design, inherited, REPAIRED)
+    return early
+  }
+
+  test('keeps the promise too, unless it gives it up', async () => {
+    expect(await isAsExpected(declaredFirst(101))).toBe(false)
+    expect(await isAsExpected(declaredFirst(99))).toBe(true)
+    expect(await isAsExpected(declaredFirst(101, { acceptedAnomalies: { small: 'one more fits' } }))).toBe(true)
+    expect(await exhaust(declaredFirst(101), { workers: 1 })).toMatchObject({ verdict: 'invalid', config: 'large' })
+  })
+
+  test('keeps it if both list the same declaration, but not with an expectation of its own', async () => {
+    const declare = () =>
+      always<View>('small', (view) => storedValueOf(view) <= 100, { refuted: { large: 'the store has no limit' } })
+    const [design, shared] = [cappedAt(100), declare()]
+    const [same, own] = [shared, declare()].map((property) => suite(cappedAt(101, design), [property]))
+    suite(design, [shared], REPAIRED)
+    expect(await isAsExpected(same!)).toBe(false)
+    expect(await isAsExpected(own!)).toBe(true)
+  })
+})
+
+describe('a search that hits its limit', () => {
+  /** The store counts ticks without end. The base passes 5 after as many steps, and the design stops there if `limit` is 5. */
+  function counting(limit: number): Suite {
+    const tick = (max: number) => (state: ToyState) =>
+      toyWords.next(
+        state.merge({ count: Math.min(state.count + 1, max), kept: `${state.kept}.` }),
+        toyWords.setTimer('tick'),
+      )
+    const init = () => toyWords.next(ToyState(), toyWords.setTimer('tick'))
+    const counter = toy({ init, timeout: { tick: tick(Infinity) } }, { bounds: { timeout: 100 } })
+    const { properties } = suite(counter, [
+      always<ViewOf<typeof counter>>('small', ({ nodes }) => nodes.node[0]!.count <= 5, {
+        refuted: { only: 'it counts on' },
+      }),
+    ])
+    const design = toyWords.variant(counter, 'capped', { node: { timeout: { tick: tick(limit) } } })
+    return suite(design, properties as never, REPAIRED)
+  }
+  const searched = (limit: number, limits: object) =>
+    exhaust(counting(limit), { config: 'only', ...limits, workers: 1 })
+
+  test.each([{ states: 4 }, { depth: 4 }, { states: 4, search: 'depth-first' }])(
+    'passes no repair before it would refute the base: %j',
+    async (limits) => {
+      for (const limit of [5, 50])
+        expect((await searched(limit, limits)).properties).toMatchObject([
+          { verdict: 'unknown', reason: expect.stringContaining('the repair is untested') },
+        ])
+    },
+  )
+
+  test.each([{ states: 10 }, { depth: 6 }])('judges the repair once it would: %j', async (limits) => {
+    expect(await searched(5, limits)).toMatchObject({ verdict: 'valid', complete: false })
+    expect(await searched(50, limits)).toMatchObject({ verdict: 'invalid' })
   })
 })
 

@@ -12,7 +12,7 @@ const orderedBy = (isLater: Order) =>
   suite(variant(multiLeader, 'reordered', { rules: { isLater } }), multiLeaderSuite.properties as never)
 const breakingTies = (wins: Order) =>
   orderedBy((a, b) => (a.clock !== b.clock ? a.clock > b.clock : a.by === b.by ? a.number > b.number : wins(a, b)))
-const QUICK = { quick: true, workers: 1 } as const
+const EFFORT = { quick: true, runs: 50, guided: 0, workers: 1 } as const
 
 test.each(TIE_DEPENDENT)(
   'the base itself keeps "%s", which its suite does not promise for variants',
@@ -24,7 +24,7 @@ test.each(TIE_DEPENDENT)(
 
 test.each(['last-write-wins', 'last-write-wins-skewed'])('the mirror image of the base passes %s', async (config) => {
   const mirrored = breakingTies((a, b) => a.by < b.by)
-  const { asExpected, targets } = await check(mirrored, { ...QUICK, config })
+  const { asExpected, targets } = await check(mirrored, { ...EFFORT, config })
   expect(asExpected).toBe(true)
   expect(targets[0]!.properties.find(({ name }) => name === 'causal')!.inherited).toMatchObject({
     status: 'applies',
@@ -37,8 +37,9 @@ test.each([
   'the timestamp of a key on a leader never decreases',
 ])('a tie-break by the number of a write keeps the lemma "%s"', async (property) => {
   const byNumber = breakingTies((a, b) => (a.number === b.number ? a.by > b.by : a.number > b.number))
-  const { verdict } = await check(byNumber, { ...QUICK, config: 'general-repeated-values', property })
-  expect(verdict).toBe('valid')
+  const write = (value: number, at: string) => ({ f: 'write', key: 'x', value, at })
+  const config = JSON.stringify({ clients: [[write(1, 'leader1'), write(2, 'leader1')], [write(3, 'leader2')]] })
+  expect(await exhaust(byNumber, { config, property, workers: 1 })).toMatchObject({ verdict: 'valid', complete: true })
 })
 
 // A search of the permuted base would find a write that is lost in a tie, and excuse this one.
@@ -46,6 +47,6 @@ test.each(['last-write-wins', 'last-write-wins-skewed'])('an older timestamp tha
   const olderWins = orderedBy((a, b) =>
     a.clock !== b.clock ? a.clock < b.clock : a.by === b.by ? a.number > b.number : a.by > b.by,
   )
-  const { targets } = await check(olderWins, { ...QUICK, config, property: 'causal' })
+  const { targets } = await check(olderWins, { ...EFFORT, config, property: 'causal' })
   expect(targets[0]!.properties[0]!.inherited?.status).toBe('lapsed')
 })
