@@ -3,10 +3,13 @@
 import { eventDefinitionOf, isBound } from '../../kernel/base/events/index.js'
 import { EVENT, eventOf, type State, type System } from '../../kernel/index.js'
 import { FLAG, isDeliverable } from '../../kernel/system/index.js'
+import { findDelayObstacle, isCutOff, tickEvent } from '../../kernel/system/time/index.js'
 import type { EventPattern, LineObstacle } from './dialect.js'
 
 const definitionOf = ({ type, unsynced }: EventPattern) =>
   eventDefinitionOf({ type: type as string, ...(unsynced === true && { unsynced }) })!
+
+const obstacleOf = (text: string | undefined): LineObstacle | undefined => (text === undefined ? undefined : { text })
 
 /** Only lines spend budgets and time, so what is left does not depend on the way that was taken. */
 export function findSpentBudget(system: System, pattern: EventPattern, state: State): LineObstacle | undefined {
@@ -50,6 +53,7 @@ export function findUndeliverable(
   isMeant: (event: number) => boolean,
 ): LineObstacle | undefined {
   const { kind, of } = definitionOf(pattern)
+  if (kind === EVENT.tick) return obstacleOf(findDelayObstacle(system, state, tickEvent(Number(pattern.by ?? 1))))
   if (of !== 'message') return undefined
   const meant = [...system.inFlight(state).entries()].filter(([, envelope]) => isMeant(eventOf(kind, envelope)))
   if (meant.length === 0) return { text: 'no such message is in flight' }
@@ -59,8 +63,9 @@ export function findUndeliverable(
   const [, envelope] = meant[0]!
   const receiver = system.messages.receiverOf(envelope)
   if (!system.locals.canStep(state[receiver]!)) return { text: 'its receiver is down or paused' }
-  const split = system.splits[state[system.at.partition]! - 1]
-  return split?.blocked[system.messages.linkOf(envelope)]
+  const expiry = findDelayObstacle(system, state, eventOf(kind, envelope))
+  if (expiry !== undefined) return { text: expiry }
+  return isCutOff(system, state, envelope)
     ? { text: 'the partition holds the message back' }
     : { text: 'an earlier message on its FIFO link must be delivered first' }
 }

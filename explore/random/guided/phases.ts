@@ -94,7 +94,7 @@ const COMPLETE: PhaseShape = {
 }
 
 export class PhasePolicy implements Policy {
-  /** On a FIFO link or a synchronous network, a message without effect would hold up other events if it stayed in flight. */
+  /** On a FIFO link, or with a clock that waits for messages, a message without effect would hold up other events if it stayed in flight. */
   readonly #deliversAll: boolean
   /** The nodes of each role. */
   readonly #roles: number[][] = []
@@ -119,7 +119,7 @@ export class PhasePolicy implements Policy {
     readonly random: RandomSource,
     readonly lookAhead: LookAhead,
   ) {
-    this.#deliversAll = system.cluster.fifo || system.cluster.clock?.synchronous === true
+    this.#deliversAll = system.cluster.fifo || system.cluster.clock?.synchronous === true || system.ages !== undefined
     for (const [node, { role }] of system.cluster.nodes.entries()) {
       if (role !== system.cluster.nodes[node - 1]?.role) this.#roles.push([])
       this.#roles.at(-1)!.push(node)

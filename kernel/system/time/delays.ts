@@ -5,7 +5,8 @@
  * Only a crash or a partition lets a message expire. It then stays in flight for ever, as any message may without the option, so
  * the option removes runs and adds none.
  */
-import { FLAG } from '../events.js'
+import { EVENT } from '../../base/events/index.js'
+import { FLAG, kindOf, operandOf, ticksOf } from '../events.js'
 import type { State } from '../layout.js'
 import type { SystemTables } from '../tables.js'
 import { restOfLeap } from './leaps.js'
@@ -27,22 +28,26 @@ export const isAwaited = (system: SystemTables, state: State, envelope: number):
   system.isUp(state, system.messages.receiverOf(envelope)) &&
   !isCutOff(system, state, envelope)
 
-/** The ticks that may pass before some message must be delivered; `Infinity` if none must. */
-export function ticksUntilDue(system: SystemTables, state: State): number {
+/** The message for which time must wait first, and the ticks that may pass until then. */
+function firstDueMessage(system: SystemTables, state: State): { envelope: number; ticks: number } | undefined {
   const { ages, at, cluster, messages } = system
-  if (ages === undefined) return Infinity
+  if (ages === undefined) return undefined
   const inFlight = system.inFlight(state)
   const blockedLinks: number[] = []
-  let ticks = Infinity
+  let first: { envelope: number; ticks: number } | undefined
   for (const [i, age] of ages.of(state[at.ages]!, inFlight).entries()) {
-    const link = messages.linkOf(inFlight[i]!)
-    if (age > ages.maxDelay) {
-      if (cluster.fifo) blockedLinks.push(link)
-    } else if (!blockedLinks.includes(link) && isAwaited(system, state, inFlight[i]!))
-      ticks = Math.min(ticks, ages.maxDelay - age)
+    const [envelope, ticks] = [inFlight[i]!, ages.maxDelay - age]
+    const link = messages.linkOf(envelope)
+    if (ticks < 0 && cluster.fifo) blockedLinks.push(link)
+    if (ticks < 0 || ticks >= (first?.ticks ?? Infinity) || blockedLinks.includes(link)) continue
+    if (isAwaited(system, state, envelope)) first = { envelope, ticks }
   }
-  return ticks
+  return first
 }
+
+/** The ticks that may pass before some message must be delivered; `Infinity` if none must. */
+export const ticksUntilDue = (system: SystemTables, state: State): number =>
+  firstDueMessage(system, state)?.ticks ?? Infinity
 
 /** The longest leap from a state, as far as the horizon and `maxDelay` decide it. */
 export const ticksAllowed = (system: SystemTables, state: State): number =>
@@ -71,3 +76,15 @@ export const isExpired = ({ ages, at }: SystemTables, state: State, envelope: nu
 /** Whether some message will never arrive. The design assumes that this does not happen, so the run need not finish. */
 export const hasExpiredMessage = ({ ages, at }: SystemTables, state: State): boolean =>
   ages?.hasExpired(state[at.ages]!) ?? false
+
+/** Says why `maxDelay` rules out an event, if it does. */
+export function findDelayObstacle(system: SystemTables, state: State, event: number): string | undefined {
+  const { cluster, messages } = system
+  if (kindOf(event) === EVENT.deliver && isExpired(system, state, operandOf(event)))
+    return "a crash or a partition has held the message up for longer than the clock's maxDelay, so it never arrives"
+  const due = kindOf(event) === EVENT.tick ? firstDueMessage(system, state) : undefined
+  if (due === undefined || due.ticks >= ticksOf(event)) return undefined
+  const receiver = cluster.nodes[messages.receiverOf(due.envelope)]!.id
+  const tick = (system.timeAt(state) + due.ticks).toLocaleString('en-US')
+  return `the clock's maxDelay makes the message ${messages.typeOf(due.envelope)} to ${receiver} arrive by tick ${tick}`
+}

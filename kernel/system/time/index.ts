@@ -4,6 +4,7 @@ export { tickEvent, ticksOf } from '../events.js'
 export { type Ages, NOTHING_AGED } from './ages.js'
 export {
   agesAfterTicks,
+  findDelayObstacle,
   hasExpiredMessage,
   isCutOff,
   isExpired,
