@@ -100,13 +100,16 @@ export const UNSEARCHED = { states: 0, isComplete: false, proved: [], passed: []
 /** Its methods throw `ModelError` if a handler fails, and `CatchUpError` if one is too costly before they have found a violation. */
 export class DeadlineSearcher {
   readonly declared: number
+  readonly limitsDelays: boolean
 
   constructor(
     private readonly protocol: AnyProtocol,
     private readonly given: SystemOptions,
     private readonly options: SearcherOptions,
   ) {
-    this.declared = buildCluster(protocol, given).clock!.horizon
+    const { horizon, maxDelay } = buildCluster(protocol, given).clock!
+    this.declared = horizon
+    this.limitsDelays = maxDelay < Infinity
   }
 
   /** Whether a witness of this property ends the search for the others. */

@@ -138,7 +138,12 @@ class DeadlineProgress {
   searchAroundDeadlines(margin: number, isNearProved: boolean, reach: number): void {
     const { searcher, options } = this
     const affordable = (): number[] => [...this.#deadlines].filter((tick) => tick <= reach)
-    if (affordable().every((tick) => isNearProved && this.#isNear(tick))) return
+    if (affordable().every((tick) => isNearProved && this.#isNear(tick))) {
+      // The deadlines within a horizon that is too far to prove are left to the random leaps. With `maxDelay` those miss them,
+      // since a message can be late only by a few ticks.
+      if (!isNearProved && searcher.limitsDelays) this.#follow(reach, () => 'the horizon')
+      return
+    }
     const timeNow = () => timeAround(affordable(), searcher.declared, margin)
     const place = (): string => `the deadline at tick ${Math.max(...affordable())}`
     for (let raises = 0; raises < RAISES_MAX && !this.#isOver; raises++) {
@@ -148,12 +153,18 @@ class DeadlineProgress {
       if (round.handlersNever === undefined) break
       if (JSON.stringify(timeNow()) === JSON.stringify(before)) return
     }
-    for (const stops of [AT_DEADLINE, BEFORE_AND_AT_DEADLINE])
-      if (this.#isOver || this.#add(place(), () => searcher.follow(stops, reach, this.#open)) === undefined) return
+    if (!this.#follow(reach, place)) return
     for (let batch = 0; batch < BATCHES && !this.#isOver; batch++) {
       const sample = () => searcher.sample(timeNow(), this.#open, options.steps / BATCHES, batch)
       if (this.#add(place(), sample) === undefined) return
     }
+  }
+
+  /** Returns whether further searches may follow. */
+  #follow(reach: number, place: () => string): boolean {
+    return [AT_DEADLINE, BEFORE_AND_AT_DEADLINE].every(
+      (stops) => !this.#isOver && this.#add(place(), () => this.searcher.follow(stops, reach, this.#open)) !== undefined,
+    )
   }
 
   /** If the states with the ticks of the horizon are too many, a clock that only leaps has far fewer, and so gets deeper. */
