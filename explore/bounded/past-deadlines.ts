@@ -163,7 +163,8 @@ class DeadlineProgress {
   /** Returns whether further searches may follow. */
   #follow(reach: number, place: () => string): boolean {
     return [AT_DEADLINE, BEFORE_AND_AT_DEADLINE].every(
-      (stops) => !this.#isOver && this.#add(place(), () => this.searcher.follow(stops, reach, this.#open)) !== undefined,
+      (stops) =>
+        !this.#isOver && this.#add(place(), () => this.searcher.follow(stops, reach, this.#open)) !== undefined,
     )
   }
 

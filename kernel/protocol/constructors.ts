@@ -61,8 +61,8 @@ export interface Words<V extends VocabularyShape> extends EffectWords<V>, ReuseW
     definition: ProtocolDefinition<V, R, O, GivenFields<ConfigOf<V>>, Request<V> | AnyOf<Request<V>>>,
   ) => Protocol<V, R, O>
   /**
-   * The protocol with some entries replaced: rules, and the handlers, `init`, `durable`, `buffered`, `recover` or `obsolete` of
-   * its roles. For new state fields, messages and timers, see `vocabularyOf`.
+   * The protocol with some entries replaced: rules, and the handlers, `init`, `durable`, `buffered`, `durableSends`, `recover` or
+   * `obsolete` of its roles. For new state fields, messages and timers, see `vocabularyOf`.
    *
    *     variant(store, 'in-memory', { server: { durable: [] } })
    *

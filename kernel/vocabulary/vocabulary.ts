@@ -180,8 +180,8 @@ export interface RoleDefinition<V extends VocabularyShape, S> {
   symmetric?: true
   /**
    * Whether a message to this node can never have an effect again: whenever it is delivered, it changes no state, sends
-   * nothing and completes no operation. It must be pure, like a handler. It is not used with a synchronous clock, where
-   * every in-flight message holds back time.
+   * nothing and completes no operation. It must be pure, like a handler. It is not used with a synchronous clock, or
+   * beyond the tick `maxDelay`, where every in-flight message can hold back time.
    */
   obsolete?: (state: NoInfer<S>, message: ReceivedAny<V>, context: Context<V>) => boolean
   /**

@@ -1,20 +1,27 @@
 /** `maxDelay` with each fault, on equal messages of different ages: the kernel, leaps and the engine against the reference. */
 import { Record } from 'immutable'
 import { describe, expect, test } from 'vitest'
+import { ModelMismatch } from '../../explore/engine/query-log.js'
+import type { Checkpoint, Checkpoints } from '../../explore/exhaustive/explicit/breadth-first.js'
 import { searchOf } from '../../explore/exhaustive/index.js'
+import { Schedules } from '../../explore/index.js'
+import { drawValues } from '../../kernel/draws/index.js'
 import {
   type AnyProtocol,
   type AnyView,
   type Faults,
   type Network,
+  replayExactly,
   type State,
   System,
   vocabulary,
 } from '../../kernel/index.js'
+import { longestDelayOf } from '../../kernel/internal.js'
 import { isEnabled } from '../../kernel/system/index.js'
 import { tickEvent } from '../../kernel/system/time/index.js'
 import { always } from '../../properties/index.js'
 import { breadthFirst, decoded, sorted, successorsOf } from '../breadth-first.js'
+import { copyCheckpoint } from '../checkpoints.js'
 import { erased } from '../protocols.js'
 import { Reference } from '../reference.js'
 import { canonical, type ReferenceState, written } from '../reference-state.js'
@@ -36,7 +43,7 @@ interface Setting {
   readonly senders?: number
 }
 
-/** A sender begins with `a`, and later sends `b` and `a` again. Only the faults of the server's side can hold a message back. */
+/** A sender begins with `a`, and later sends `b` and `a` again. The server may fail, or with the fault `unsent` the sender. */
 function resend({
   network = {},
   faults = {},
@@ -175,6 +182,32 @@ test('symmetry renames the ages with their messages', () => {
   expect(countStates(subject, true)).toBe(
     breadthFirst(reference.initial, (state) => reference.successors(state), orbitOf).distinct,
   )
+})
+
+test('a search resumes from a checkpoint, unless the limit has changed', () => {
+  const setting = { network: { order: 'fifo' }, faults: { partition: 1, duplication: 1 } } as const
+  const searchWith = (maxDelay: number, checkpoints: Checkpoints) =>
+    searchOf(resend({ ...setting, maxDelay }), [always<AnyView>('true', () => true)] as never, { checkpoints }).run()
+  const taken: Checkpoint[] = []
+  const { distinct, generated } = searchWith(1, { offer: (take) => void taken.push(copyCheckpoint(take())) })
+  const resuming = { offer: () => {}, last: taken[Math.floor(taken.length / 2)] }
+  const resumed = searchWith(1, resuming)
+  expect(resumed.resumed!.states).toBeGreaterThan(1)
+  expect(resumed).toMatchObject({ distinct, generated, end: 'complete' })
+  expect(() => searchWith(2, resuming)).toThrow(ModelMismatch)
+})
+
+test('the longest delay of a run is a limit that allows it, and without outages the least one', () => {
+  const setting = { network: { order: 'fifo' }, faults: { duplication: 1, pause: 1 }, horizon: 5 } as const
+  const free = new System(resend({ ...setting, maxDelay: Infinity }))
+  const delays = drawValues(new Schedules(() => free, 14), { seed: 1, count: 60 }).map((run) => {
+    const isAllowed = (maxDelay: number): boolean =>
+      replayExactly(new System(resend({ ...setting, maxDelay })), run.schedule()).stuckAt === undefined
+    const ticks = longestDelayOf(run)?.ticks ?? 0
+    expect([isAllowed(ticks), ticks > 0 && isAllowed(ticks - 1)]).toEqual([true, false])
+    return ticks
+  })
+  expect(new Set(delays).size).toBeGreaterThan(3)
 })
 
 test.each([

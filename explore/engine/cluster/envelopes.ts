@@ -11,8 +11,6 @@ export class Envelopes {
   constructor(
     readonly engine: Engine,
     readonly environment: Environment,
-    /** The index of the environment word in a row. */
-    readonly environmentWord: number,
   ) {}
 
   rankOf(envelope: number): number {
@@ -44,15 +42,14 @@ export class Envelopes {
       wasm.registerDrop(envelope, drop, messages.senderOf(envelope), this.#whileDown())
     }
     if (environment.system.ages !== undefined)
-      wasm.registerCopies(envelope, this.#copyEffects(envelope, true), this.#copyEffects(envelope, false))
+      wasm.registerCopies(envelope, this.#copyChange(envelope, true), this.#copyChange(envelope, false))
   }
 
-  /** Returns the address of what a duplicate does to the ages. Its two positions share a gate, which therefore cannot do that. */
-  #copyEffects(envelope: number, isAdjacent: boolean): number {
-    const change = this.environment.withAges(NO_NUMBER, `copy ${envelope} ${isAdjacent}`, (ages, word) =>
+  /** Returns the change by which a duplicate gets its age. Its two positions share a gate, which therefore cannot do that. */
+  #copyChange(envelope: number, isAdjacent: boolean): number {
+    return this.environment.withAges(NO_NUMBER, `copy ${envelope} ${isAdjacent}`, (ages, word) =>
       ages.afterDuplicate(word, envelope, isAdjacent),
     )
-    return this.engine.write([0, 0, 1, this.environmentWord, change])
   }
 
   #gateOf(fault: number, envelope: number): number {

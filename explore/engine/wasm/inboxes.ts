@@ -19,7 +19,7 @@ const LONG_ENVELOPE: usize = 28
 export const DROP: usize = 16
 export const SENDER: usize = 20
 export const WHILE_DOWN: usize = 24
-/** If messages age, it ends with the effects of an adjacent and of a late duplicate. */
+/** If messages age, it ends with the changes of the environment word by an adjacent and by a late duplicate. */
 const AGING_ENVELOPE: usize = 36
 export const ADJACENT_COPY: usize = 28
 export const LATE_COPY: usize = 32
