@@ -26,7 +26,9 @@ test.each([
 
 test('a design that spins after its last attempt is unknown', async () => {
   const { code, stdout } = await check('spins', '--runs 10 --states 0')
-  expect(oneLine(stdout)).toContain("makes no progress towards 'it succeeds or fails' when the bounds of usual are raised")
+  expect(oneLine(stdout)).toContain(
+    "makes no progress towards 'it succeeds or fails' when the bounds of usual are raised",
+  )
   expect(code).toBe(2)
 })
 
