@@ -2,7 +2,7 @@
 import { execFile } from 'node:child_process'
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { basename, dirname, join } from 'node:path'
+import { dirname, join } from 'node:path'
 import { promisify } from 'node:util'
 import { listEntryPoints } from './entry-points.mjs'
 import { expandOptionInterfaces } from './option-interfaces.mjs'
@@ -14,13 +14,6 @@ const tsc = join(dirname(createRequire(import.meta.url).resolve('typescript/pack
 const BUFFER_ARGUMENT = /\b((?:Big)?(?:Int|Uint|Float)\d+(?:Clamped)?Array)<ArrayBuffer(?:Like)?>/g
 const RELATIVE_IMPORT = /(?:from |import ?\(?)["'](\.[^"']*)\.js["']/g
 const DOC_COMMENT = /\/\*\*[\s\S]*?\*\//g
-
-/**
- * With `"module": "node16"`, or before version 5.8, TypeScript rejects the import of an ES module in a CommonJS file,
- * although Node can require one. Re-exporting keeps one declaration of each type for both formats.
- */
-const commonJsDeclaration = (path) =>
-  `// @ts-ignore: Node can require this ES module\nexport * from './${basename(path)}.js'\n`
 
 /** Does not check types: `npm run typecheck` does. */
 export async function writeDeclarations(root, outdir) {
@@ -39,6 +32,5 @@ export async function writeDeclarations(root, outdir) {
     mkdirSync(dirname(join(outdir, file)), { recursive: true })
     writeFileSync(join(outdir, file), text.replace(BUFFER_ARGUMENT, '$1'))
   }
-  for (const { path } of listEntryPoints(root)) writeFileSync(join(outdir, `${path}.d.cts`), commonJsDeclaration(path))
   rmSync(emitted, { recursive: true })
 }

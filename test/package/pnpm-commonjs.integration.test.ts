@@ -76,7 +76,7 @@ beforeAll(async () => {
   const { stdout } = await npm(REPOSITORY, [...PACK, top])
   writeFileSync(join(top, 'package.json'), '{"private":true}')
   await install(top, 'pnpm@10')
-  const compilerOptions = { target: 'es2021', module: 'commonjs', moduleResolution: 'node', strict: true }
+  const compilerOptions = { target: 'es2021', module: 'nodenext', strict: true }
   write({
     'package.json': '{"name":"app","private":true,"type":"commonjs"}',
     'tsconfig.json': JSON.stringify({
@@ -96,7 +96,7 @@ beforeAll(async () => {
       import { elections } from '../src/elections.check'
       testSuite(elections, ${JSON.stringify(LIMITS)})`,
   })
-  const packages = `../${stdout.trim()} immutable@5 vitest@4 typescript@5.9 @types/node@20`
+  const packages = `../${stdout.trim()} immutable@5 vitest@4 typescript@5.9 @types/node@26`
   await succeeds(pnpm(`add --save-dev --ignore-scripts --store-dir ../store ${packages}`))
 }, 2 * LONG.testMs)
 
@@ -120,8 +120,9 @@ test.each([
 })
 
 test.each([
-  ['commonjs', 'node'],
-  ['node16', 'node16'],
+  ['nodenext', 'nodenext'],
+  ['node20', 'node16'],
+  ['preserve', 'bundler'],
 ])('every entry point and the async scaffold type-check with module %s', async (module, resolution) => {
   const { exports } = JSON.parse(readFileSync(join(REPOSITORY, 'package.json'), 'utf8'))
   const entries = Object.keys(exports)
