@@ -31,7 +31,7 @@ function build(): { readonly binary: string; readonly go: string } | string {
   const folder = join(tmpdir(), 'faultline-peers', `porcupine-${VERSION}`)
   mkdirSync(folder, { recursive: true })
   copyFileSync(peerSource('porcupine.go'), join(folder, 'main.go'))
-  writeFileSync(join(folder, 'go.mod'), `module faultline.invalid/peers\n\ngo 1.21\n\nrequire ${MODULE} ${VERSION}\n`)
+  writeFileSync(join(folder, 'go.mod'), `module faultline.invalid/peers\n\ngo 1.27\n\nrequire ${MODULE} ${VERSION}\n`)
   const binary = join(folder, 'driver')
   const made = spawnSync('go', ['build', '-mod=mod', '-o', binary, '.'], { cwd: folder, encoding: 'utf8' })
   if (made.status !== 0) return `it could not be built: ${made.stderr.trim().split('\n').at(-1)}`
