@@ -1,4 +1,5 @@
 /** Lets a protocol declare the files of the programs that it bundles. A model does not import them, but needs them to load on another machine. */
+import { watchInVitest } from './vitest-watch.js'
 
 export interface ProgramSources {
   /** The absolute path of the entry file as the model names it, which may contain symbolic links. */
@@ -20,6 +21,7 @@ function registry(): Map<string, ProgramSources> {
 
 export function recordProgram(sources: ProgramSources): void {
   registry().set(JSON.stringify([sources.entry, sources.aliases]), sources)
+  watchInVitest(sources.files)
 }
 
 /** Returns the programs of all simulations that this thread has loaded, whether or not a suite exports them. */

@@ -3,6 +3,7 @@ import { statSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { ModelError } from '../../../../../kernel/index.js'
+import { watchInVitest } from '../../../../../runner/loading/index.js'
 import { MigrationFolder } from './folder.js'
 import { plainStep } from './plain.js'
 import { fileSteps, folderSteps } from './recognize.js'
@@ -27,6 +28,7 @@ function readMigrations(url: URL): SqlStep[] {
   if (status === undefined)
     throw new ModelError('postgres', `expected setup to name a file or a folder, got ${path}, which does not exist`)
   const folder = status.isDirectory() ? MigrationFolder.ofDirectory(path) : MigrationFolder.ofFile(path)
+  watchInVitest(folder.names.map((name) => join(folder.path, name)))
   const code = folder.names.filter((name) => CODE_FILE.test(name))
   const migration = code.find((name) => /(^|\/)V?\d/.test(name))
   if (folder.sqlNames.length === 0 || migration !== undefined)
