@@ -32,10 +32,7 @@ test.each([
   ['a linked list', 'let at; for (let i = 0; i < 300; i++) at = { next: at }; while ((at = at.next)) await sleep()'],
   ['a chain of promises', 'await Array(300).fill().reduce((last) => last.then(() => sleep()), sleep())'],
   ['a list of delays in for await', 'for await (const ms of Array(300).fill(100)) await sleep(ms)'],
-  [
-    'a Temporal deadline',
-    "const end = Temporal.Now.instant().add('PT999999H'); while (Temporal.Instant.compare(Temporal.Now.instant(), end) < 0) await sleep()",
-  ],
+  ['a Temporal value', "for (let t = new Temporal.PlainTime(); !t.equals('23:00'); t = t.add('PT1S')) await sleep()"],
   ['chance', 'while (Math.random() > 1e-6) await sleep()'],
 ])('a wait that is bounded by %s is unknown', (_, body) => {
   expect(verdictOf(body)).toBe('unknown')
