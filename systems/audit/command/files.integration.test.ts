@@ -98,6 +98,11 @@ it.each([
   expect(subjects.map(({ hazards }) => hazards['survives-restart']?.[0]?.includes(name) ?? false)).toEqual([isRuledOut])
 })
 
+it('reads a file whose extension is in capitals', () => {
+  const { subjects } = plan(writeFolder({ 'server.PROPERTIES': 'node.id=1\nmin.insync.replicas=2' }))
+  expect(subjects[0]!.setup.values).toMatchObject({ 'min.insync.replicas': 2 })
+})
+
 it('a file that cannot even be searched rules out every pass, until it is excluded', () => {
   const folder = writeFolder(SERVER)
   symlinkSync(join(folder, 'missing'), join(folder, 'tuning.sql'))

@@ -59,7 +59,8 @@ export class ConfigFileSet {
     const source = this.get(file) ?? {
       file,
       line: 1,
-      name: baseNameOf(file),
+      // Windows and macOS ignore the case of an extension, so a server there reads `my.CNF` too.
+      name: baseNameOf(file).replace(/(?<=.)\.\w+$/, (extension) => extension.toLowerCase()),
       text: text.replace(COLOUR, '').replace(/\r\n?/g, '\n').replaceAll('\u00a0', ' '),
     }
     this.#texts.set(normalize(file), source)
