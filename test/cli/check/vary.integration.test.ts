@@ -22,7 +22,8 @@ test('the printed command reproduces the counterexample, with its config, faults
   const diagram = (text: string): string => text.slice(0, text.indexOf('\nagain: '))
   expect(again.code).toBe(1)
   expect(diagram(again.stdout)).toContain('VIOLATED: each request is counted at most once')
-  expect(diagram(again.stdout)).toBe(diagram(found.stdout))
+  // The command names the workload, so there it is no longer a generated one.
+  expect(diagram(again.stdout)).toBe(diagram(found.stdout).replace(' · generated workload', ''))
 })
 
 test('the report is the same for any number of workers', { tags: ['long'] }, async () => {
