@@ -3,7 +3,7 @@ import { isLiveness, isQuiescenceProperty } from '../../kernel/base/property-kin
 import type { Run } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import type { Judge } from '../judging/judge.js'
-import { lookAhead } from '../liveness/progress/index.js'
+import { outlooksAfter } from '../liveness/progress/index.js'
 
 /** By the name of a property, how often a check has found that its suspected stall was none. `Infinity` ends its suspicions. */
 export type ClearedSuspicions = Readonly<Record<string, number>>
@@ -44,7 +44,7 @@ export class WorldProgress {
     isSpent: () => boolean,
   ): AnyProperty | undefined {
     const limits = { steps: this.#steps, isSpent }
-    for (const [property, outlook] of lookAhead(judge, this.#properties.filter(isSelected), run, limits)) {
+    for (const [property, outlook] of outlooksAfter(judge, this.#properties.filter(isSelected), run, limits)) {
       if (outlook === 'reaches') this.undecided.delete(property)
       const mayBeSuspected = (this.cleared[property.name] ?? 0) < WALK_STEPS.length
       if (outlook === 'stalls' || (outlook === 'suspect' && mayBeSuspected)) return property

@@ -35,11 +35,10 @@ export function runWithinCpuTime<T>(
       return threads.cpuMs() - start < limitMs ? { result } : { slowCode }
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw error
-      // Termination leaves the scope of the interrupted call in place.
+      // Termination leaves the scope of the interrupted call in place, whose guards would refuse to tell the time.
       slowCode = guardState.scope?.place
-      if (threads.cpuMs() - start >= limitMs) break
-    } finally {
       guardState.scope = outer
+      if (threads.cpuMs() - start >= limitMs) break
     }
   }
   return { slowCode }

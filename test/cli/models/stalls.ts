@@ -1,4 +1,4 @@
-// Designs that get stuck only beyond their declared scope, each with a twin that does not.
+/** Designs that get stuck only beyond their declared scope, each with a twin that does not. */
 import { always, eventually, finallyHolds, type NodeId, sometimes, suite, type ViewOf, vocabulary } from 'faultline'
 import { Record, Set } from 'immutable'
 

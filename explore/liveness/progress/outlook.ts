@@ -24,7 +24,7 @@ export interface WalkLimits {
 }
 
 /** Yields the outlook of each `finally` and liveness property among `properties`. A walk is made only when its result is asked for. */
-export function* lookAhead(
+export function* outlooksAfter(
   judge: Judge,
   properties: readonly AnyProperty[],
   run: Run,
