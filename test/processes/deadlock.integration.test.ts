@@ -32,7 +32,7 @@ const { machine, sequence } = variables((_: { isOrdered?: boolean }) => ({
 const base = { name: 'tiny', configs: { only: {} }, init: () => ({ n: 0 as const, held: [], inbox: [], cell: Cell() }) }
 
 type Step = Extract<
-  Parameters<typeof sequence<string, object, 'a' | 'b'>>[0]['steps'][string],
+  Parameters<typeof sequence<'A' | 'B' | 'C', object, 'a' | 'b'>>[0]['steps']['A'],
   (state: never) => unknown
 >
 

@@ -21,7 +21,7 @@ const store = machine({
   ...base,
   processes: ({ isChecked }) => ({
     writer,
-    reader: sequence({ steps: { Open: () => ({}), Read: () => ({}), ...(isChecked ? { Check: () => ({}) } : {}) } }),
+    reader: sequence<string>({ steps: { Open: () => ({}), Read: () => ({}), ...(isChecked ? { Check: () => ({}) } : {}) } }),
     cleaner: sequence({ for: [['cleaner', 1]], steps: { Clean: () => ({}) } }),
   }),
 })
