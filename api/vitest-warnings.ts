@@ -3,6 +3,7 @@ import { summariseCheck, type TargetOutcome, uncountedFailuresOf } from '../runn
 import {
   failedWorldText,
   programProofNotes,
+  progressGapTexts,
   undecidedInWorldsTexts,
   warningLines,
 } from '../runner/check/wording/index.js'
@@ -23,10 +24,13 @@ export function closingLines(checks: SuiteChecks): string[] {
   const undecided = [...outcomes, separateWorlds].flatMap(({ worlds }) =>
     undecidedInWorldsTexts(checks.suite.properties, worlds),
   )
+  const configs = outcomes.filter(({ target }) => target.caughtBy === null)
   return [
     ...warningLines(outcomes, settings.verbose === true),
     ...programProofNotes(outcomes),
-    ...[...skippedDeadlinesTexts(outcomes), ...undecided, ...constants].map((text) => `note: not checked: ${text}`),
+    ...[...skippedDeadlinesTexts(outcomes), ...undecided, ...constants, ...progressGapTexts(configs)].map(
+      (text) => `note: not checked: ${text}`,
+    ),
     ...warnings.map((text) => `warning: ${text}`),
   ]
 }

@@ -54,7 +54,8 @@ export const primaryBackupDescriptions: Descriptions = {
     leftOut:
       'KRaft itself (the controller is one node that never fails), segments and log compaction, batches, ' +
       'transactions, consumer groups, follower reads, clean shutdowns, preferred-leader elections; waiting for a ' +
-      'caught-up replica that is about to join the ISR, which only adds delay.',
+      'caught-up replica that is about to join the ISR, which only adds delay; reading the metadata log again ' +
+      'after being fenced, so a broker that misses an election waits for the next change of the partition.',
   },
   hbase: {
     leftOut:

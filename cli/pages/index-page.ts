@@ -17,8 +17,10 @@ import {
   budgetsText,
   coveredBudgets,
   errorBudgetOf,
+  progressGapTexts,
   proofRelianceText,
   searchedText,
+  type Unchecked,
   unexercisedWarnings,
 } from '../../runner/check/wording/index.js'
 import { brokenFiles, configName } from '../../runner/loading/index.js'
@@ -225,8 +227,11 @@ function section(
 }
 
 const uncheckedHtml = (configs: readonly TargetOutcome[], context: CheckContext): string[] =>
-  (configs.length === 0 ? [] : uncheckedSettings(configs, context)).map(
-    (unchecked) =>
+  [
+    ...(configs.length === 0 ? [] : uncheckedSettings(configs, context)),
+    ...progressGapTexts(configs).map((what) => ({ what })),
+  ].map(
+    (unchecked: Unchecked) =>
       `<p class="soft">${isolatedHtml(uncheckedLead(unchecked))} <code>${isolatedHtml(unchecked.command ?? '')}</code></p>`,
   )
 

@@ -20,6 +20,7 @@ import {
   findUnchecked,
   livenessGaps,
   livenessPassText,
+  progressGapTexts,
 } from '../../runner/check/wording/index.js'
 import { hasRunLater } from '../../runner/deadlines/index.js'
 import {
@@ -75,6 +76,7 @@ export function searchExtent(outcome: ExhaustOutcome, context: ExhaustContext, s
     ...unboundedTimerGaps(target, report),
     ...livenessGaps(passes.flatMap(({ name }) => livenessCutOf(name, report) ?? [])),
     ...(probed === undefined ? [] : [`that runs can finish, except from ${count(probed, 'state')}`]),
+    ...(advises ? progressGapTexts([outcome]) : []),
   ]
   const handlersNever = report.never.handlersNever.filter((name) => !hasRunLater(outcome.laterSearches, name))
   const neverRan = advises ? neverRanLine(target, isVerbose() ? [] : handlersNever, unreached, style) : []

@@ -25,6 +25,7 @@ import {
   livenessGaps,
   obsoleteHint,
   otherStreamsText,
+  progressGapTexts,
   proofRelianceText,
   provedScopesText,
   raisedBoundsText,
@@ -85,6 +86,8 @@ export function targetExtent(outcome: TargetOutcome, context: ReportContext, sty
     ...(advises ? unsearchedStates([outcome]) : []),
     ...livenessGaps(livenessCutsOf(outcome)),
     ...cutRuns([outcome], context),
+    // A pass with an expected violation gets no advice below its counterexample, but is still a pass.
+    ...(advises || (context.isByExpectation && outcome.asExpected) ? progressGapTexts([outcome]) : []),
   ]
   const neverRan = isVerbose()
     ? neverRanLine(outcome.target, [], context.unreached?.get(outcome.target), style)
@@ -168,6 +171,7 @@ export function filesExtent(
       ...skippedDeadlinesTexts(own),
       ...limitedLiveness(own),
       ...cutRuns(own, context),
+      ...(advises ? progressGapTexts(own) : []),
     ].join('; '),
   ]
   return {

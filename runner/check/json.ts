@@ -12,6 +12,7 @@ import { configName, expectedViolationReason } from '../loading/targets.js'
 import { currentEnvironment } from '../platform/environment.js'
 import { relativeTo } from '../platform/file-names.js'
 import { constantText, contractFirst, isHarmlessBug, type RunSummary } from '../summary/index.js'
+import { progressGapJson } from '../summary/progress-gap.js'
 import { breaksContract, endsSuite } from './goal.js'
 import { isCutByViolation, isLevelCutShort, isTargetProved } from './proof.js'
 import { type CheckContext, plannedRuns } from './report-context.js'
@@ -97,6 +98,7 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
     })),
     assumptions: checkAssumptions(outcome),
     ...(proofLimits && { proofLimits }),
+    ...progressGapJson(target),
     ...(outcome.skipsDeadlines && { deadlinesSkipped: true }),
     ...(outcome.isCutShort && { stoppedEarly: true }),
     ...(isCutByViolation(outcome) && { endedByViolation: true }),

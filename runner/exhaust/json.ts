@@ -18,6 +18,7 @@ import { warningsJson } from '../check/wording/warnings.js'
 import { adviceJson } from '../counterexamples/advice.js'
 import { configName } from '../loading/targets.js'
 import type { OnlyLemmas } from '../summary/index.js'
+import { progressGapJson } from '../summary/progress-gap.js'
 import { searchAssumptions, searchProofLimits } from './evidence.js'
 import type { ExhaustOutcome } from './outcome.js'
 import { compareWithRecord } from './recorded-counts.js'
@@ -74,6 +75,7 @@ export function exhaustJson(
     bounds: { ...limits, ...budgetsJson(report?.budgets) },
     assumptions: searchAssumptions(outcome),
     ...(proofLimits && { proofLimits }),
+    ...progressGapJson(target),
     distinct: report?.distinct ?? 0,
     generated: report?.generated ?? 0,
     // States on the longest shortest path: one more than its steps.

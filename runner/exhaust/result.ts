@@ -12,6 +12,7 @@ import type { ChangeEffect, ChangeOutput, UntestedChange } from '../change/resul
 import type { LassoLengths } from '../counterexamples/result.js'
 import type { Assumption } from '../summary/assumptions.js'
 import type { OnlyLemmas } from '../summary/lemma-result.js'
+import type { ProgressGap } from '../summary/progress-gap.js'
 import type { ProofLimits } from '../summary/proof-limits.js'
 
 /** The result of `exhaust`, and the output of `faultline exhaust --json`. */
@@ -51,6 +52,8 @@ export interface ExhaustOutput extends Partial<StateSpaceOutput> {
   readonly assumptions?: readonly Assumption[]
   /** What the clock's horizon and the bound on timeouts kept out of the proofs. Absent if nothing, or if no property is proved. */
   readonly proofLimits?: ProofLimits
+  /** Present if the suite has no `finally` or liveness property for this configuration, so that a design which stalls would pass. */
+  readonly progressNotChecked?: ProgressGap
   /** Faults, properties, operations and roles that were declared and never exercised. Absent if there are none. */
   readonly unexercised?: readonly Unexercised[]
   /** What a variant or an edited copy gained and cost. Absent if it has failed, or nothing was found to differ. */

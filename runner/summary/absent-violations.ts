@@ -4,6 +4,7 @@ import { listText } from '../../kernel/base/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { propertyTitle } from '../../traces/index.js'
 import { changedBaseOf } from '../loading/changed-base.js'
+import { progressGapOf } from './progress-gap.js'
 import type { TargetResult } from './target-result.js'
 
 /** Of one changed model. */
@@ -28,6 +29,8 @@ export function findAbsentViolations(results: readonly TargetResult[]): AbsentVi
     const changed = own.filter(({ changeEffect }) => changeEffect?.difference !== 'none')
     const verdicts = own.flatMap(({ properties }) => properties)
     const absent = changed
+      // Where nothing judges progress, the violation may be gone because nothing happens.
+      .filter(({ target }) => progressGapOf(target) === undefined)
       .filter((each) => !hasVacuousGuarantee(each))
       .flatMap(({ properties }) => properties)
       .filter((each) => each.inherited?.status === 'not-violated' && !isReachability(each))

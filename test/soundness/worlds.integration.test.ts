@@ -40,7 +40,10 @@ function sweep(suite: Suite, seed: number, work: number): Sweep {
   let [worlds, judged, spent] = [0, 0, 0]
   while (spent < work) {
     const request = { seed, index: worlds++, depth: DEPTH }
-    const result = checker.check(request)
+    const first = checker.check(request)
+    // A large world may need more steps to finish than the first walk has, so a suspected stall gets the next longer one.
+    const suspected = first.failure?.symptom === 'stall' ? first.failure.property! : undefined
+    const result = suspected === undefined ? first : checker.check({ ...request, cleared: { [suspected]: 1 } })
     spent += result.work
     judged += result.extent.count
     if (result.failure !== undefined) return { worlds, judged, failure: result.failure }

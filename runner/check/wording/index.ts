@@ -6,6 +6,7 @@ export { errorBudgetOf } from './error-budget.js'
 export { budgetsText, limitsText, reachedWithText } from './faults-text.js'
 export { livenessGaps, livenessPassText } from './liveness-text.js'
 export { effortStep, livenessStep, type NextStep, obsoleteHint, proofStep } from './next-steps.js'
+export { progressGapTexts } from './progress-gaps.js'
 export { clockSteps, otherStreamsText, programProofNotes } from './real-code-text.js'
 export { provedScopesOf, provedScopesText, scopeCommand } from './scopes.js'
 export {

@@ -113,7 +113,7 @@ test.each(['', '--runs 5000'])(
 
 test('a configuration without properties is named', async () => {
   const { stdout } = await quickly(`check ${MANY}/partlyCovered --no-database`)
-  expect(stdout).toContain('Not checked  1 configuration to which no property applies (tiny1)\n')
+  expect(stdout).toContain('Not checked  1 configuration to which no property applies (tiny1); progress')
 })
 
 test('a symbolic proof does not cover a property that it cannot judge', async () => {

@@ -31,7 +31,7 @@ test.each(['check', 'exhaust'])('%s suggests only the faults that the handlers s
   const { cwd, lines } = await uncheckedLines(verb, '')
   const faults = '{"crash":1,"restart":1,"loss":1,"partition":1,"heal":1}'
   expect(lines).toEqual([
-    'crashes, lost messages and partitions; duplicated messages, which the model does not handle: they end in an error in echo: proxy.receive.pong',
+    'crashes, lost messages and partitions; duplicated messages, which the model does not handle: they end in an error in echo: proxy.receive.pong; progress (no property judges it)',
     `with faults: faultline check echo.mjs/checks --config only --faults '${faults}'`,
   ])
   expect((await quickly(`check echo.mjs/checks --config only --faults ${faults}`, { cwd })).code).toBe(0)

@@ -195,6 +195,6 @@ export const checks = machineSuite(vault, [
     writeFileSync(join(cwd, 'model.ts'), VAULT.replace('balance + 1 < amount', 'balance < amount'))
     const { code, stdout } = await quickly(`${command} model.ts`, { cwd })
     expect(code, stdout).toBe(0)
-    expect(stdout).toMatch(/^Not checked +Never changed anything: \S*Idle\n +Never ran: model\.ts:13$/m)
+    expect(stdout).toMatch(/^Not checked +progress.*\n +Never changed anything: \S*Idle\n +Never ran: model\.ts:13$/m)
   })
 })

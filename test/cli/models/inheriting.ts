@@ -13,11 +13,13 @@ const weak = protocol({
 })
 const writingTo = (name: string, quorum: number) => variant(weak, name, { rules: { writeQuorum: () => quorum } })
 const properties = propertiesOf(quorumStore, 'linearizable')
+/** Without it, no report would suggest that a violation is repaired. */
+const progress = propertiesOf(quorumStore, 'every operation is answered')
 
 export const unchanged = suite(weak, properties)
 // A generated world would show its bug outright, and this suite is about the inherited expectation.
 export const tooFew = suite(writingTo('too-few', 2), properties, { worlds: false })
-export const corrected = suite(writingTo('to-all', 3), properties)
+export const corrected = suite(writingTo('to-all', 3), [...properties, ...progress])
 export const restated = suite(
   writingTo('restated', 3),
   properties.map((property) => ({ ...property, refuted: { one: 'reads may be stale' } })),

@@ -1,0 +1,24 @@
+/** Finds the configurations in which a design could pass by doing nothing, because no property judges its progress. */
+import { requiresProgress } from '../../kernel/base/property-kinds/index.js'
+import { propertiesFor } from '../../properties/index.js'
+import { exhaustiveProperties, isDeadlockProperty } from '../../properties/internal.js'
+import { isAccepted } from '../../properties/kinds/origin/index.js'
+import type { Target } from '../loading/targets.js'
+
+/** `only-deadlocks`: a machine's processes are checked for deadlocks, but may still loop forever. */
+export type ProgressGap = 'no-property' | 'only-deadlocks'
+
+/** It depends on the suite, and not on the properties that a command selects. One that the suite gives up judges nothing. */
+export function progressGapOf({ suite, config, exhaustive, caughtBy }: Target): ProgressGap | undefined {
+  if (caughtBy !== null) return undefined
+  const applicable = exhaustive === undefined ? propertiesFor(suite, config) : exhaustiveProperties(suite, exhaustive)
+  const promised = applicable.filter(({ name }) => !isAccepted(suite, name))
+  if (promised.some(requiresProgress)) return undefined
+  return promised.some(isDeadlockProperty) ? 'only-deadlocks' : 'no-property'
+}
+
+/** The field `progressNotChecked` of a result, if one is due. */
+export function progressGapJson(target: Target): { readonly progressNotChecked?: ProgressGap } {
+  const gap = progressGapOf(target)
+  return gap === undefined ? {} : { progressNotChecked: gap }
+}
