@@ -141,7 +141,7 @@ export async function assertWorld(outcome: TargetOutcome, settings: SuiteSetting
 }
 
 async function diagramOf(
-  { target, properties, counterexamples, advice }: TargetOutcome,
+  { assumptionAdvice, target, properties, counterexamples, advice }: TargetOutcome,
   name: string,
   { verbose }: SuiteSettings,
 ): Promise<string> {
@@ -153,7 +153,7 @@ async function diagramOf(
   return renderTrace(
     { ...trace, code },
     rendering,
-    counterexampleNotes({ target, properties }, trace, advice?.get(name), verbose === true),
+    counterexampleNotes({ target, properties, assumptionAdvice }, trace, advice?.get(name), verbose === true),
   )
 }
 

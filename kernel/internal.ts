@@ -3,7 +3,7 @@
 export { isCopied, markCopied } from './base/copied.js'
 export { guardDate } from './guards/ambient/hooks.js'
 export { defineInspection } from './guards/inspection.js'
-export { allowsMaxDelay, withDurableSends, withMaxDelay } from './protocol/assumed.js'
+export { allowsMaxDelay, withDurableSends, withMaxDelay, withOptions } from './protocol/assumed.js'
 export { addedTimersOf, noteAddedTimers, noteFairness } from './protocol/changes/index.js'
 export { findUnknownName } from './protocol/event-names.js'
 export { locateHandler } from './protocol/handler-location.js'

@@ -7,12 +7,14 @@ import { isLiveness } from '../../kernel/base/property-kinds/index.js'
 import { declarationOf, locationSuffix } from '../../kernel/guards/index.js'
 import type { MachineSystem } from '../../kernel/machine/index.js'
 import type { AnyProperty } from '../../properties/index.js'
-import { type UnknownVerdict, unknownVerdict } from '../judging/unknown-cause.js'
 import { defaultFairNames } from '../liveness/graph/labels.js'
 
 export interface UnstatedFairness {
   readonly property: string
-  readonly gap: UnknownVerdict
+  /** Where the property is declared, as a suffix of a sentence. */
+  readonly where: string
+  /** All actions and processes, including those that only other configurations have. */
+  readonly actions: readonly string[]
 }
 
 export function findUnstatedFairness(system: MachineSystem, properties: readonly AnyProperty[]): UnstatedFairness[] {
@@ -20,13 +22,6 @@ export function findUnstatedFairness(system: MachineSystem, properties: readonly
   return properties.flatMap((property) => {
     if (!isLiveness(property) || property.fairness !== undefined) return []
     const where = locationSuffix(declarationOf(property)?.location)
-    const reason = `no violation if every action is fair, but it states no fairness${where}; add the option { fairness: { weak: ${actionListOf(system)} } }, and leave out faults and any other action that need not happen`
-    return { property: property.name, gap: unknownVerdict('undecided', reason) }
+    return { property: property.name, where, actions: defaultFairNames(system.actionsInAnyConfig) }
   })
-}
-
-/** Returns the source text of a list of all actions and processes, including those that only other configurations have. */
-function actionListOf(system: MachineSystem): string {
-  const names = defaultFairNames(system.actionsInAnyConfig)
-  return `[${names.map((name) => `'${name.replace(/['\\]/g, '\\$&')}'`).join(', ')}]`
 }

@@ -28,12 +28,6 @@ test('a bug of both size and time is found, and shrinks in size', () => {
   expect(isLeapingRun(shrunk!.path)).toBe(true)
 })
 
-test('a property that is limited to the horizon is not judged beyond it, although time leaps for another', () => {
-  const { shrunk, extent } = search(archives.limitedToHorizon, 24)
-  expect(shrunk).toBeUndefined()
-  expect(extent.largest.ticks).toBeGreaterThan(24 * 3600)
-})
-
 test('time stops short of a leap that a handler could not catch up with', () => {
   const { shrunk, extent } = search(archives.catchingUp, 3)
   expect(shrunk).toBeUndefined()

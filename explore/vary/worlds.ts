@@ -7,7 +7,6 @@ import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { drawValues } from '../../kernel/draws/index.js'
 import { type AnyProtocol, catchModelError, ModelError } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
-import { isLimitedToHorizon } from '../../properties/internal.js'
 import type { Trace } from '../../traces/index.js'
 import { reproduceRun } from '../following/reproduce.js'
 import { storedRunOfTrace } from '../following/stored-run.js'
@@ -130,7 +129,7 @@ export class WorldChecker {
     // A violation of the contract says more than that of a lemma.
     const properties = this.#promisesIn(config).toSorted((a, b) => Number(a.lemma ?? false) - Number(b.lemma ?? false))
     const { constants, space } = this
-    const mayLeap = space.protocol.definition.clock !== undefined && !properties.every(isLimitedToHorizon)
+    const mayLeap = space.protocol.definition.clock !== undefined
     const { depth, cleared } = request
     const options = { depth, cleared, scales: mayLeap ? scalesOfWorld(request.index, constants.largest) : [] }
     const runs = typeof config === 'string' ? undefined : this.#runsIn(config, properties, options)
@@ -172,8 +171,7 @@ export class WorldChecker {
       : this.space.promisesIn(config, (each) => !isReachability(each))
   }
 
-  #runsIn(config: string | object, promises: readonly AnyProperty[], options: WorldOptions): WorldRuns | undefined {
-    const properties = options.scales?.length ? promises.filter((each) => !isLimitedToHorizon(each)) : promises
+  #runsIn(config: string | object, properties: readonly AnyProperty[], options: WorldOptions): WorldRuns | undefined {
     if (properties.length === 0) return undefined
     const runs = catchModelError(() => new WorldRuns(this.space.protocol, properties, config, options))
     return runs instanceof ModelError ? undefined : runs

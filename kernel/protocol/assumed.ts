@@ -3,7 +3,7 @@ import type { AnyProtocol, Clock, ErasedProtocol } from './protocol.js'
 import { baseOf, markExtended, registerVariant } from './provenance.js'
 
 /** The result has the name of `protocol`, and is a variant of the same base. */
-function withOptions(protocol: AnyProtocol, options: Partial<ErasedProtocol>): AnyProtocol {
+export function withOptions(protocol: AnyProtocol, options: Partial<ErasedProtocol>): AnyProtocol {
   const derived = { ...protocol, definition: { ...protocol.definition, ...options } }
   const base = baseOf(protocol)
   if (base !== undefined) registerVariant(derived, base)

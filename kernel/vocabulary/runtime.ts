@@ -161,8 +161,15 @@ export interface ProtocolRuntime {
   describeBusyTimers?(nodes: readonly RestingNode[]): string | undefined
   /** Present with `servers`. The cost of `areTimersIdle`, in steps; 0 if none of them is a server's. */
   countIdleSteps?(nodes: readonly RestingNode[]): number
-  /** Whether a statement that never succeeds leaves the verdicts as they are. */
-  readonly allowsProgrammingErrors?: boolean
+  /** @internal The entries of a simulation's option `checks` that are `false`. */
+  readonly disabledChecks?: readonly string[]
+  /** @internal Present if a programming error in a method is a violation. */
+  readonly programmingErrors?: {
+    /** Whether the explanation of a counterexample blames such an error. */
+    isBlamedBy(why: readonly string[]): boolean
+    /** Defines the protocol again, with `programmingErrors: false`. */
+    allow(): object
+  }
   /** @internal The operations and HTTP routes that need not succeed in a configuration. */
   expectedFailures(config: never): readonly string[]
   /** @internal Whether a role is a whole process. Its packages keep many timers, which would dominate an unbiased run. */

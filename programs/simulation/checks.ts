@@ -38,13 +38,13 @@ export const nothingUncaught: Property<unknown> = always<unknown>(
         if (uncaught === null) return []
         if (!uncaught.startsWith(PROGRAMMING_ERROR))
           return [`${past.at(step)}, ${id} has an uncaught error or an unhandled rejection: ${uncaught}`]
-        return [
-          `${past.at(step)}, ${id} has ${uncaught}`,
-          'If that error is intended, set checks: { programmingErrors: false } in the simulation.',
-        ]
+        return [`${past.at(step)}, ${id} has ${uncaught}`]
       }),
   },
 )
+
+export const blamesProgrammingError = (why: readonly string[]): boolean =>
+  why.some((sentence) => sentence.includes(` has ${PROGRAMMING_ERROR}`))
 
 /** When nothing is left to happen, no program still owes a client its response. */
 export function nothingHangs(

@@ -76,11 +76,10 @@ test('a programming error that is not checked still gets a note', () => {
   ])
 })
 
-test('the explanation names the method, the line and the option', () => {
+test('the explanation names the method and the line', () => {
   const { traces } = searchSimulation(simulateSource(programWith("await call('db', 'typo', {})"), OPTIONS))
   expect(traces[UNCAUGHT]!.why).toEqual([
     "@2, db has a programming error in typo: TypeError: Cannot read properties of undefined (reading 'length') (program.js:2)",
-    'If that error is intended, set checks: { programmingErrors: false } in the simulation.',
   ])
 })
 

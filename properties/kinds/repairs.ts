@@ -5,7 +5,8 @@
 import { shownNames, suggestName } from '../../kernel/base/index.js'
 import { type AnyProtocol, ModelError } from '../../kernel/index.js'
 import { describeValue } from '../../kernel/value/index.js'
-import { inheritedFrom, isAccepted, isListedByBase, isRepaired, variedProtocols } from './origin/index.js'
+import { isAcceptedEverywhere } from './accepted-anomalies.js'
+import { inheritedFrom, isListedByBase, isRepaired, variedProtocols } from './origin/index.js'
 import type { AnyProperty } from './property-types.js'
 import type { Suite } from './suite-types.js'
 import { findProperty, isWaived } from './waivers.js'
@@ -47,7 +48,9 @@ export function withRepairs(declared: Suite, given: unknown, violatingConfigs: V
 export function withInheritedRepairs(suite: Suite): Suite {
   const promised: Repairs = Object.assign({}, ...variedProtocols(suite.protocol).map(promisesOf))
   const added = suite.properties
-    .filter(({ name }) => Object.hasOwn(promised, name) && !isRepaired(suite, name) && !isAccepted(suite, name))
+    .filter(
+      ({ name }) => Object.hasOwn(promised, name) && !isRepaired(suite, name) && !isAcceptedEverywhere(suite, name),
+    )
     .filter((property) => inheritedFrom(suite, property) !== undefined || isListedByBase(suite, property))
   return withPromises(suite, Object.fromEntries(added.map(({ name }) => [name, promised[name]!])))
 }
@@ -72,14 +75,14 @@ function resolveRepairs(suite: Suite, given: unknown, isRepairable: (property: A
   return given.map((key: string) => {
     const property = findProperty(suite.properties, key)
     if (property === undefined) throw refuse(`name properties, got '${key}'; ${suggestName(key, names)}`)
-    if (isAccepted(suite, property.name) || isWaived(suite, property.name)) {
-      const option = isAccepted(suite, property.name) ? 'acceptedAnomalies' : 'waived'
+    if (isAcceptedEverywhere(suite, property.name) || isWaived(suite, property.name)) {
+      const option = isAcceptedEverywhere(suite, property.name) ? 'acceptedAnomalies' : 'waived'
       throw refuse(
         `name properties that must hold, got '${key}', which is also in ${option}. Remove it from one of them`,
       )
     }
     if (isRepairable(property)) return property.name
-    const others = suite.properties.filter((each) => !isAccepted(suite, each.name) && isRepairable(each))
+    const others = suite.properties.filter((each) => !isAcceptedEverywhere(suite, each.name) && isRepairable(each))
     const choices = others.length === 0 ? '' : `. These may be violated: ${shownNames(others.map(({ name }) => name))}`
     throw refuse(
       `name properties with an expected violation, got '${key}', which must already hold in every named configuration. Remove it, or add a configuration in which the base violates it${choices}`,

@@ -104,11 +104,12 @@ export async function checkTargets(
   await goBeyond('last round')
 
   const outcomes = targets.map(finalOutcomeOf)
-  throwUnlessReported(beyond.addTo(outcomes), checkPlan)
+  const further = await beyond.results(outcomes)
+  throwUnlessReported([...beyond.addTo(outcomes), ...further], checkPlan)
   const updated = planned.map(({ target, plan }, i) =>
     updateAfterCheck(outcomes[i]!, saved.get(target) ?? [], { plan, isStopped: stop.reason() !== undefined }),
   )
-  return beyond.addTo(updated)
+  return [...beyond.addTo(updated), ...further]
 }
 
 /** By default, every violation gets its source code and advice. */
@@ -120,7 +121,7 @@ export const worldContextOf = (
   stop,
   async checkWorld(target, sampling, usesDatabase) {
     const alone = { groups: [{ targets: [target], isWholeSuite: false }], sampling, isOverview: false, usesDatabase }
-    return (await checkTargets(pool, alone, stop, () => {}, selectDetails))[0]!
+    return (await checkTargets(pool, { ...alone, isOneWorld: true }, stop, () => {}, selectDetails))[0]!
   },
 })
 

@@ -12,7 +12,10 @@ import type { TargetOutcome } from './target-outcome.js'
 
 /** The violations of a target so far. */
 export interface ViolationsSoFar
-  extends Pick<TargetOutcome, 'target' | 'properties' | 'counterexamples' | 'saved' | 'advice' | 'code'> {
+  extends Pick<
+    TargetOutcome,
+    'target' | 'properties' | 'counterexamples' | 'saved' | 'advice' | 'assumptionAdvice' | 'code'
+  > {
   /** Other violations by the same runs are still being shrunk, and follow in the next report. */
   readonly isPartial?: boolean
   /** Their remedies are still being rechecked. The next report has the same violations, with the advice. */

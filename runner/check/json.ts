@@ -33,7 +33,7 @@ import { provedScopesOf, scopeCommand, scopeLimits } from './wording/scopes.js'
 import { furtherSearch } from './wording/searched-text.js'
 import { unexercisedJson } from './wording/unexercised.js'
 import { warningsJson } from './wording/warnings.js'
-import { worldCommand, worldNeeds, worldsOptionText } from './wording/worlds-text.js'
+import { worldCommand, worldNeeds } from './wording/worlds-text.js'
 
 export function checkJson(outcomes: readonly TargetOutcome[], context: CheckContext, summary: RunSummary): CheckOutput {
   const notTried = outcomes.flatMap((outcome) => {
@@ -195,11 +195,12 @@ export const worldsJson = (
 
 function failedWorldJson(outcome: TargetOutcome): FailedWorldOutput {
   const { raised } = outcome.target
-  const option = worldsOptionText(outcome)
+  const { option, advice } = outcome.world!
   return {
     needs: worldNeeds(outcome),
     ...(raised && { raised }),
     ...(option !== undefined && { option }),
+    ...(advice && { assumptionAdvice: advice }),
     ...(outcome.world!.isSharedByBase && { sharedByBase: true }),
     ...commandJson(worldCommand(outcome)),
   }

@@ -4,14 +4,20 @@
  */
 import type { PropertyVerdict } from '../../explore/index.js'
 import { isUnexpected } from '../../explore/vary/index.js'
+import { assumptionAdviceText } from '../../kernel/base/index.js'
 import { ModelError } from '../../kernel/index.js'
 import type { Trace } from '../../traces/index.js'
 import type { Target } from '../loading/targets.js'
 
 export const hasMixedWorkload = ({ generatedWorkload }: Target): boolean => generatedWorkload?.standing === 'mixed'
 
+/** After such a failure, the search goes on with whole lists alone. That is the trial of this advice. */
 const wholeListsAdvice = (field: string): string =>
-  `If real clients do that, this is a bug; if they never do, give the field ${field} the option whole: true, and such workloads are no longer checked`
+  assumptionAdviceText({
+    question: 'Do real clients never do that?',
+    edit: `give the field ${field} the option whole: true`,
+    unchecked: 'such workloads',
+  }).slice(0, -1)
 
 /** Turns the failures of a target with a mixed workload into `unknown`. An error of the model is such a failure too. */
 export function withDoubtsOfWorkload<Verdict extends PropertyVerdict>(

@@ -33,6 +33,8 @@ export interface CheckPlan {
   readonly isTextOnly?: boolean | undefined
   /** The generated worlds and the raised bounds. Absent in the overview, and for a single run. */
   readonly worlds?: WorldsPlan | undefined
+  /** Set if the check only repeats a failure that a search beyond the named configurations has found. */
+  readonly isOneWorld?: boolean
   /** In a merge, what the shards found, by the index of the target. */
   readonly shardFindings?: ReadonlyMap<number, ShardFindings> | undefined
 }

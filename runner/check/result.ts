@@ -6,12 +6,13 @@ import type { Restriction } from '../../explore/bounded/index.js'
 import type { ReductionDeclaration } from '../../explore/exhaustive/explicit/reduction/index.js'
 import type { CoverageReport, PropertyVerdict } from '../../explore/index.js'
 import type { Unexercised } from '../../explore/verdicts/unexercised/index.js'
+import type { AssumptionAdvice } from '../../kernel/base/index.js'
 import type { ModelWarning } from '../../kernel/guards/index.js'
 import type { Trace } from '../../traces/index.js'
 import type { ChangeEffect, ChangeOutput } from '../change/result.js'
 import type { LassoLengths } from '../counterexamples/result.js'
 import type { CheckFileOutput } from '../loading/project-result.js'
-import type { Assumption } from '../summary/assumptions.js'
+import type { Assumption } from '../summary/assumption.js'
 import type { OnlyLemmas } from '../summary/lemma-result.js'
 import type { ProofLimits } from '../summary/proof-limits.js'
 import type { GuidedOrigin, GuidedOutput } from './guided/result.js'
@@ -179,8 +180,10 @@ export interface FailedWorldOutput {
     readonly bounds: Readonly<Record<string, number>>
     readonly nodes?: Readonly<Record<string, number>>
   }
-  /** The option of the suite that rules it out, as code. Absent if it needs nothing beyond a named configuration. */
+  /** The option `worlds` that rules it out, as code. Absent unless that is a part of `assumptionAdvice`. */
   readonly option?: string
+  /** The assumptions that rule it out, and with which the same search found no other failure. */
+  readonly assumptionAdvice?: readonly AssumptionAdvice[]
   /** Present if the shipped base fails there too. */
   readonly sharedByBase?: true
   /** Repeats the failure. Absent for suite objects. */
@@ -205,6 +208,8 @@ export interface PropertyOutput extends CheckedProperty {
   readonly because?: string
   /** The result of rechecking the remedies of a violated property. */
   readonly advice?: RemedyAdvice
+  /** The assumptions that rule out its counterexample, and with which a short check found no other. */
+  readonly assumptionAdvice?: readonly AssumptionAdvice[]
   readonly counterexample?: CounterexampleOutput
 }
 

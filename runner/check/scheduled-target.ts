@@ -6,6 +6,7 @@ import { addCode } from '../causes/add-code.js'
 import { addAdvice } from '../counterexamples/advice.js'
 import type { Target } from '../loading/targets.js'
 import type { JobRunner } from '../workers/deadline.js'
+import { configurationTrial } from './assuming/configuration-trial.js'
 import { withBackgroundBudgets } from './background-budgets.js'
 import type { CheckInputs } from './check-state.js'
 import type { DetailSelector, ViolationsSoFar } from './early-violations.js'
@@ -123,6 +124,8 @@ export class ScheduledTarget {
       // none, because nobody is editing the catalogue, and a merge uses none, because it must repeat the jobs of its
       // shards.
       storesWitnesses: usesDatabase && !this.#plan.goal.drawsExpected && !isOverview && !shardFindings,
+      // The advice for a world comes from a trial of all worlds.
+      checkAssuming: checkPlan.isOneWorld ? undefined : configurationTrial(session, target, ownPlan),
       onBatch: progress.addBatch,
       onGuided: progress.guidedListener(),
       onViolations: session.reportsEarly ? (found) => this.queue.add(found) : undefined,

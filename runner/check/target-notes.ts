@@ -6,6 +6,7 @@
 import type { DeadlineSearch, IdleDeliveries, ScopeProofs } from '../../explore/bounded/index.js'
 import type { LivenessFinding } from '../../explore/liveness/graph/index.js'
 import type { Unexercised } from '../../explore/verdicts/unexercised/index.js'
+import type { AssumptionAdvice } from '../../kernel/base/index.js'
 import type { GuidedOutput } from './guided/result.js'
 import type { SavedFailure } from './result.js'
 
@@ -42,6 +43,8 @@ export interface TargetNotes {
   readonly unconfirmedLiveness?: readonly UnconfirmedLiveness[]
   /** What was declared and never happened. The passes that this withdraws are facts in the ledger. */
   readonly unexercised?: readonly Unexercised[]
+  /** By property: the assumptions that would rule out its counterexample, and with which a trial found no other. */
+  readonly assumptionAdvice?: ReadonlyMap<string, readonly AssumptionAdvice[]> | undefined
   /** Whether `quick` ended the check with budget left. */
   readonly hasEndedQuickly?: boolean
 }

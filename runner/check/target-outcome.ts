@@ -9,6 +9,7 @@ import { toModel } from '../../explore/exhaustive/model/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import type { WorldExtent } from '../../explore/vary/index.js'
 import { type Ledger, type LedgerFact, type LedgerVerdict, missingToolOf } from '../../explore/verdicts/ledger/index.js'
+import type { AssumptionAdvice } from '../../kernel/base/index.js'
 import type { Budgets } from '../../kernel/index.js'
 import type { SizeConstant } from '../../kernel/user-code/source/index.js'
 import { type AnyProperty, isLiveness } from '../../properties/index.js'
@@ -68,6 +69,10 @@ export interface FailedWorld {
   readonly depth: number
   /** The fields of the smallest world that was found to fail. Absent for raised bounds. */
   readonly smallest?: Readonly<Record<string, unknown>>
+  /** The assumptions that would rule it out, and with which the same search found no other failure. */
+  readonly advice?: readonly AssumptionAdvice[]
+  /** If they limit a size: the suite's option `worlds`, as code. */
+  readonly option?: string
   /** Set if the shipped base fails there too. */
   readonly isSharedByBase?: true
   /** Set if the check did not show the failure again. Its properties are then `unknown`. */

@@ -7,6 +7,7 @@ import {
   uncheckedAdvice,
 } from '../../explore/analyses/advice/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
+import type { AssumptionAdvice } from '../../kernel/base/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { isAssertionsProperty } from '../../properties/internal.js'
 import type { Trace } from '../../traces/index.js'
@@ -24,6 +25,8 @@ import { withFixCommand } from './fix-command.js'
 export interface AdvisedOutcome extends WithCode {
   /** Advice by property name. */
   readonly advice?: ReadonlyMap<string, RemedyAdvice>
+  /** By property name: the assumptions that would rule out its counterexample. */
+  readonly assumptionAdvice?: ReadonlyMap<string, readonly AssumptionAdvice[]> | undefined
 }
 
 interface Violations extends AdvisedOutcome {
@@ -68,8 +71,8 @@ export async function addAdvice<Outcome extends Violations>(
   return { ...outcome, advice: new Map([...known, ...unchecked]) }
 }
 
-/** Returns the `advice` field of a property in JSON reports. */
-export function adviceJson({ advice }: AdvisedOutcome, property: string): { readonly advice?: RemedyAdvice } {
-  const found = advice?.get(property)
-  return found === undefined ? {} : { advice: found }
+/** Returns the fields of a property that give advice in JSON reports. */
+export function adviceJson(outcome: AdvisedOutcome, property: string) {
+  const [advice, assumptionAdvice] = [outcome.advice?.get(property), outcome.assumptionAdvice?.get(property)]
+  return { ...(advice && { advice }), ...(assumptionAdvice && { assumptionAdvice }) }
 }

@@ -20,7 +20,7 @@ type SharedFields = 'verdict' | 'asExpected' | 'unexercised' | 'direct' | 'secon
 export interface ExhaustOutcome
   extends SearchResult,
     AdvisedOutcome,
-    Pick<TargetOutcome, SharedFields | 'laterSearches' | 'otherStreams'> {
+    Pick<TargetOutcome, SharedFields | 'laterSearches' | 'otherStreams' | 'assumptionAdvice'> {
   readonly limits: SearchLimits
   /** Whether this is the search that the suite declares, without overriding flags. */
   readonly isDeclared: boolean
@@ -46,6 +46,7 @@ export function exhaustOutcomeOf(outcome: TargetOutcome, plan: SearchPlan, searc
     ...search,
     ...{ target, verdict, asExpected, direct, seconds, report, ...(laterSearches && { laterSearches }) },
     ...(outcome.otherStreams && { otherStreams: outcome.otherStreams }),
+    assumptionAdvice: outcome.assumptionAdvice,
     limits: plan.request.limits,
     isDeclared: plan.isDeclared,
     properties: outcome.properties.map((each) => withLength(each, ledger, report)),

@@ -7,9 +7,11 @@ import type { SearchReport } from '../../explore/exhaustive/index.js'
 import { DEPTH_DEFAULT, PROOF_STATES, schedulerDefault } from '../../explore/index.js'
 import { factsOfSearch, runPhases } from '../../explore/verdicts/ledger/index.js'
 import { failedAssertionOf } from '../../kernel/vocabulary/assertions/index.js'
+import { configurationTrial } from '../check/assuming/configuration-trial.js'
 import { CheckState, type SharedPhase, type SharedState } from '../check/check-state.js'
 import { breaksContract } from '../check/goal.js'
 import { traceFailedAssertion } from '../check/phases/assertion.js'
+import { tryAssumptions } from '../check/phases/assumptions.js'
 import { searchLaterHorizons } from '../check/phases/deadlines.js'
 import { addDirectDoubts, finishDirectRuns, makeAllDirectRuns } from '../check/phases/direct.js'
 import { compareInherited } from '../check/phases/inherited.js'
@@ -17,7 +19,9 @@ import { phaseMemory } from '../check/phases/memory.js'
 import { followScripts, judgeScripts } from '../check/phases/scripts.js'
 import { shrinkFindings } from '../check/phases/shrink.js'
 import { listUnexercised } from '../check/phases/unexercised.js'
+import { askForFairness } from '../check/phases/unstated-fairness.js'
 import type { SharedLimits } from '../check/sampling-plan.js'
+import { separateLiveness } from '../check/target-outcome.js'
 import { unsupportedBy } from '../check/unsupported.js'
 import { searchErrorOf } from '../counterexamples/assertions.js'
 import { hasOnlyScripts } from '../loading/targets.js'
@@ -47,7 +51,9 @@ export async function exhaustTarget(
   const begin = performance.now()
   const { target, notInCheckpoint = [], leftToCheck = [] } = plan
   const omitted = [...notInCheckpoint, ...leftToCheck]
-  const inputs = { pool, stop, target, omitted, plan: limitsOf(plan), passBasis: 'searched' } as const
+  const limits = limitsOf(plan)
+  const checkAssuming = configurationTrial({ pool, stop }, separateLiveness(target), limits)
+  const inputs = { pool, stop, target, omitted, checkAssuming, plan: limits, passBasis: 'searched' } as const
   for (let state = new CheckState(inputs); ;) {
     // There are no rounds, so no phase may leave work for a later one.
     state.isClosing = true
@@ -87,8 +93,10 @@ const exhaustPhases = (plan: SearchPlan, onProgress: ProgressListener): SharedPh
   compareInherited,
   afterSearch(['states', 'depth'], { run: (state) => withdrawUntestedRepairs(state, searchOf(state).result!.report!) }),
   shrinkFindings(),
+  tryAssumptions,
   finishDirectRuns,
   addDirectDoubts,
+  askForFairness,
   traceFailedAssertion,
   listUnexercised,
   withdrawUnprovedPasses,

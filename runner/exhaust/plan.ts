@@ -9,12 +9,11 @@ import { type Reductions, reductionsFor, type SearchLimits, type SearchOrder } f
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { isShipped, predicateOf } from '../../kernel/index.js'
 import { isDeadlockProperty, isSearchedIn } from '../../properties/internal.js'
-import { isAccepted } from '../../properties/kinds/origin/index.js'
 import { currentHost } from '../host/index.js'
 import { expectApplicableFaults, type FaultBudgets } from '../loading/fault-budgets.js'
 import { isSelectedByName } from '../loading/property-selection.js'
 import { hasShippedExpectation } from '../loading/shipped-expectations.js'
-import { expectedViolationReason, namedTarget, type Target } from '../loading/targets.js'
+import { expectedViolationReason, isAcceptedAt, namedTarget, type Target } from '../loading/targets.js'
 import { inapplicableOptions } from '../options/modes.js'
 import { UsageError } from '../platform/errors.js'
 import { requiresProof } from '../proofs/index.js'
@@ -124,7 +123,7 @@ async function toleratedViolations(target: Target): Promise<string[]> {
   for (const property of target.properties) {
     const isDeclared = exhaustive?.found === undefined && expectedViolationReason(target, property) !== undefined
     const isOwn = isDeclared && !(await hasShippedExpectation(suite, property))
-    if (property.lemma || isOwn || isAccepted(suite, property.name)) names.push(property.name)
+    if (property.lemma || isOwn || isAcceptedAt(target, property.name)) names.push(property.name)
   }
   return names
 }

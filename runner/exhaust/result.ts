@@ -4,13 +4,14 @@ import type { Verdict } from '../../checkers/index.js'
 import type { RemedyAdvice } from '../../explore/analyses/advice/index.js'
 import type { ExhaustVerdict, SearchReport } from '../../explore/exhaustive/index.js'
 import type { Unexercised } from '../../explore/verdicts/unexercised/index.js'
+import type { AssumptionAdvice } from '../../kernel/base/index.js'
 import type { ModelWarning } from '../../kernel/guards/index.js'
 import type { SearchCounts } from '../../properties/internal.js'
 import type { Trace } from '../../traces/index.js'
 import type { MachineTraceFile } from '../../traces/machine/index.js'
 import type { ChangeEffect, ChangeOutput, UntestedChange } from '../change/result.js'
 import type { LassoLengths } from '../counterexamples/result.js'
-import type { Assumption } from '../summary/assumptions.js'
+import type { Assumption } from '../summary/assumption.js'
 import type { OnlyLemmas } from '../summary/lemma-result.js'
 import type { ProgressGap } from '../summary/progress-gap.js'
 import type { ProofLimits } from '../summary/proof-limits.js'
@@ -75,6 +76,8 @@ export interface ExhaustedProperty extends Omit<ExhaustVerdict, 'length' | 'titl
   readonly reachedIn?: number
   /** The result of rechecking the remedies of a violated property. */
   readonly advice?: RemedyAdvice
+  /** The assumptions that rule out its counterexample, and with which a short check found no other. */
+  readonly assumptionAdvice?: readonly AssumptionAdvice[]
   readonly counterexample?: {
     readonly length: number
     readonly minimality?: Trace['minimality']

@@ -3,6 +3,7 @@ import { relative } from 'node:path'
 import { type AnyProtocol, protocolName } from '../../kernel/index.js'
 import type { Suite } from '../../properties/index.js'
 import { UsageError, unknownName } from '../platform/errors.js'
+import type { Statements } from './statements.js'
 import { unknownShippedProtocol } from './unknown-protocol.js'
 
 /** Identifies a protocol across threads: by name in the catalogue, or by export name in a file. */
@@ -11,6 +12,8 @@ export interface ProtocolReference {
   /** Key of the suite: the protocol's name, or the export name in the file. */
   readonly suite: string
   readonly variant: string | null
+  /** Present in the trial of a piece of advice: what the model is taken to state besides its own options. */
+  readonly assuming?: Statements
 }
 
 /**

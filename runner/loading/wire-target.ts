@@ -8,6 +8,7 @@ import { registerCopies } from './copies.js'
 import { applicableFaults, type FaultBudgets } from './fault-budgets.js'
 import { type ProtocolReference, protocolIn } from './find-protocol.js'
 import { freshCopyOf } from './fresh-copy.js'
+import { suiteAssuming } from './statements.js'
 import { suitesOf, type Target } from './targets.js'
 
 export interface WireTarget {
@@ -15,7 +16,7 @@ export interface WireTarget {
   readonly config: string | object
   readonly faults: FaultBudgets
   readonly workload?: Target['workload']
-  /** Set for a generated world, and for raised bounds. Such a job is no part of the work on a configuration of the check. */
+  /** Set for a generated world, for raised bounds, and for the trial of advice. Such a job is no part of the work on a configuration of the check. */
   readonly isWorld?: true
   /**
    * Loads a copy of the model's files, and leaves the model itself untouched: the one copy that a worker keeps, or a new one. Code
@@ -46,7 +47,7 @@ export function wireTarget(
     config,
     faults: applicableFaults(target, faults),
     ...(workload && { workload }),
-    ...(isWorld && { isWorld }),
+    ...((isWorld || reference.assuming) && { isWorld: true }),
     ...(lastTick && { lastTick }),
     ...(stream && { stream }),
     ...(copy && { copy }),
@@ -80,8 +81,8 @@ async function suitesFor({ reference, copy }: WireTarget): Promise<Map<string, S
 export async function loadWireTarget(target: WireTarget): Promise<WorkerModel> {
   const { reference, config, faults, workload, lastTick, stream, properties } = target
   const suites = await suitesFor(target)
-  const suite = suites.get(reference.suite)!
-  const protocol = protocolIn(suites, reference)
+  const suite = suiteAssuming(suites.get(reference.suite)!, reference.assuming)
+  const protocol = reference.assuming === undefined ? protocolIn(suites, reference) : suite.protocol
   const options = {
     config,
     ...(faults === undefined ? {} : { faults }),

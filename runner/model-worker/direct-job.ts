@@ -14,6 +14,8 @@ export async function answerDirectJob(target: WireTarget, steps: number): Promis
 
 async function loadCopy(reference: ProtocolReference): Promise<ModelCopy | undefined> {
   // The file of a suite that was passed as an object may be the very program or test that makes this check.
+  // A trial of advice needs no copy, because the check that it belongs to has compared one.
+  if (reference.assuming !== undefined) return undefined
   if (reference.file === null || currentEnvironment().inMemory?.file === reference.file) return undefined
   try {
     const suite = await freshCopyOf(reference)

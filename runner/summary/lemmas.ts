@@ -1,5 +1,6 @@
 /** Tells a failure of the contract from one of lemmas alone, and writes the waiver for the latter. */
 import type { PropertyVerdict } from '../../explore/index.js'
+import { stringLiteral } from '../../kernel/base/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { isShipped, modelKind } from '../../kernel/index.js'
 import { propertiesFor } from '../../properties/index.js'
@@ -59,8 +60,6 @@ export function lemmaWaivers(results: readonly TargetResult[], basis: Basis): Le
 
 const DEFAULT_REASON = 'does not apply to this design'
 
-const quote = (text: string): string => (/['\\\n\r]/.test(text) ? JSON.stringify(text) : `'${text}'`)
-
 function waiverFor(configs: readonly TargetResult[], basis: Basis): LemmaWaiver | undefined {
   const { suite, name, reference } = configs[0]!.target
   // A lemma that stalls, or is not reached, would leave the next check undecided.
@@ -80,7 +79,7 @@ function waiverFor(configs: readonly TargetResult[], basis: Basis): LemmaWaiver 
     const title = findTitle(suite.properties, lemma)
     return [
       ...(title === lemma ? [] : [`  // ${title.replaceAll(/\s+/g, ' ')}`]),
-      `  ${quote(lemma)}: ${quote(reason)},`,
+      `  ${stringLiteral(lemma)}: ${stringLiteral(reason)},`,
     ]
   })
   const code = ['waived: {', ...lines, '},'].join('\n')
@@ -104,7 +103,8 @@ export function waiverAdvice({ target, file, uncheckedConfigs }: LemmaWaiver, is
       ? 'If'
       : `This check may have missed that bug, so first check ${wider}. If the contract still holds and`
   return (
-    'A lemma describes how a design works inside. Violating one is either intended, or an early sign of a bug. ' +
+    'A lemma describes how a design works inside, so a violation may be an early sign of a bug. Does your design differ there on ' +
+    'purpose? A waiver stops checking the lemma in every configuration. ' +
     `${condition} you intend it, put this in the options of suite(protocol, properties, { ... }) for ${target}${file === null ? '' : ` in ${file}`}:`
   )
 }

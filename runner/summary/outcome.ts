@@ -6,8 +6,8 @@ import type { Verdict } from '../../checkers/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import { isReachability, type PropertyKind } from '../../kernel/base/property-kinds/index.js'
 import type { Expected } from '../../properties/internal.js'
-import { isAccepted, originalOfCopy } from '../../properties/kinds/origin/index.js'
-import { expectedViolationReason, type Target } from '../loading/targets.js'
+import { originalOfCopy } from '../../properties/kinds/origin/index.js'
+import { expectedViolationReason, isAcceptedAt, type Target } from '../loading/targets.js'
 
 /** What decides whether a result passes: its verdict, or whether the suite expects that verdict. */
 export type Basis = 'verdict' | 'expectation'
@@ -66,7 +66,7 @@ function settledExpectation(target: Target, property: PropertyVerdict): Expected
   if (property.name === target.caughtBy && isInheritedBug(target)) return 'may-be-violated'
   // A guarantee that was given up needs no verdict. Only the lack of time keeps a check from passing.
   const isOpen = property.verdict === 'unknown' && property.cause !== 'interrupted'
-  if (isOpen && target.caughtBy === null && isAccepted(target.suite, property.name)) return 'undeclared'
+  if (isOpen && isAcceptedAt(target, property.name)) return 'undeclared'
   if (property.expected !== null) return property.expected === 'holds' ? 'holds' : 'violated'
   return expectedViolationReason(target, property) === undefined ? 'undeclared' : 'may-be-violated'
 }

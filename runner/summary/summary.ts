@@ -8,11 +8,10 @@ import type { PropertyVerdict } from '../../explore/index.js'
 import { isScript } from '../../kernel/base/property-kinds/index.js'
 import { propertiesFor } from '../../properties/index.js'
 import { ASSERTIONS_HOLD } from '../../properties/internal.js'
-import { isAccepted } from '../../properties/kinds/origin/index.js'
 import { findTitle, propertyTitle } from '../../traces/index.js'
 import { brokenFiles } from '../loading/project-groups.js'
 import type { CheckFileOutput } from '../loading/project-result.js'
-import { applicableScripts, configName } from '../loading/targets.js'
+import { applicableScripts, configName, isAcceptedAt } from '../loading/targets.js'
 import { EXIT } from '../platform/errors.js'
 import { relativeTo } from '../platform/file-names.js'
 import { type AbsentViolations, findAbsentViolations } from './absent-violations.js'
@@ -137,7 +136,7 @@ export function summarise(
 }
 
 const givenUpIn = ({ target, properties }: TargetResult): string[] =>
-  properties.filter(({ name }) => target.caughtBy === null && isAccepted(target.suite, name)).map(propertyTitle)
+  properties.filter(({ name }) => isAcceptedAt(target, name)).map(propertyTitle)
 
 function targetSummary(result: TargetResult, basis: Basis, isInProject: boolean): TargetSummary {
   const { target, verdict, asExpected, error, isExemptFromVerdict = false, isSkipped = false } = result

@@ -141,6 +141,26 @@ test('an accepted anomaly is permitted in every configuration, is not required, 
   expect(() => accepting(doubled, { 'charged once': '' })).toThrow('give a reason')
 })
 
+test('an accepted anomaly that is limited excuses no violation in another configuration', async () => {
+  const safe = { config: { deduplicates: true } }
+  const resultsWith = async (acceptance: unknown): Promise<(boolean | null)[]> => {
+    const checks = suite(doubled, original.properties as never, {
+      acceptedAnomalies: { 'charged once': acceptance as never },
+    })
+    return [
+      (await check(checks, { runs: 50, config: 'naive' })).asExpected,
+      (await check(checks, { runs: 50, ...safe })).asExpected,
+    ]
+  }
+  expect(await resultsWith(({ deduplicates }: Orders['config']) => !deduplicates && 'the fee')).toEqual([true, false])
+  expect(await resultsWith(({ deduplicates }: Orders['config']) => deduplicates && 'the fee')).toEqual([false, true])
+  // A list of names says nothing about a configuration without one.
+  expect(await resultsWith({ naive: 'the fee' })).toEqual([true, null])
+  await expect(resultsWith({ niave: 'the fee' })).rejects.toThrow(/acceptedAnomalies.*naive/s)
+  await expect(resultsWith({ naive: '' })).rejects.toThrow('give a reason')
+  await expect(resultsWith({})).rejects.toThrow('give a reason')
+})
+
 test.each(['breadth-first', 'depth-first', 'symbolic', 'auto'] as const)(
   'exhaust goes on past an accepted anomaly: %s',
   async (search) => {

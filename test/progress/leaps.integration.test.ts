@@ -201,11 +201,6 @@ describe('a script', () => {
     expect(await verdictsOf(chargedOnce() as never, story(WEEK - 1) as never)).toEqual(['valid', 'valid'])
   })
 
-  test('does not refute a property that is limited to the horizon', async () => {
-    const limited = chargedOnce({ expectation: () => ({ type: 'holds' }) })
-    expect(await verdictsOf(limited as never, story(WEEK) as never)).toEqual(['valid', 'valid'])
-  })
-
   test('is unknown if it leaps beyond the last tick of any clock, and refused if it leaps by a fraction', async () => {
     expect(await verdictsOf(story(TIME_MAX + 1) as never)).toEqual(['unknown'])
     await expect(verdictsOf(story(0.5) as never)).rejects.toThrow(/positive whole number of ticks, got 0.5/)

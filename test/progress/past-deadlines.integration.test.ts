@@ -108,13 +108,8 @@ describe('a bug beyond the horizon', () => {
     await expect(searched(jobs({ onRepeat }))).rejects.toThrow(/no second job.*past the deadline at tick 5/)
   })
 
-  test('does not count for a property that is limited to the horizon', async () => {
-    const subject = jobs({ options: { expectation: () => ({ type: 'holds' }) } })
-    expect(await searched(subject)).toMatchObject({ verdict: 'valid', proofLimits: { lastTick: 3, deadline: 5 } })
-  })
-
-  test.each([(_config = {}) => ({ type: 'holds' }), (..._all: unknown[]) => ({ type: 'holds' })])(
-    'counts for an expectation with an optional parameter: %s',
+  test.each([() => ({ type: 'holds' }), (_config: object) => ({ type: 'holds' })])(
+    'counts whatever parameters its expectation has: %s',
     async (expectation) => {
       expect(await searched(jobs({ options: { expectation } }))).toMatchObject({ verdict: 'invalid' })
     },

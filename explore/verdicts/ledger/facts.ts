@@ -32,6 +32,7 @@ export interface RunOrigin {
 /**
  * The work that found a run. These sources need a word:
  *
+ * - `survivor`: a violation that remains when the model states an assumption which rules out the one that was known.
  * - `comparison`: the comparison with the base found a violation that the base cannot have. It replaces the witness
  *   that was known, which the base may share.
  * - `saved`: a saved failure that still fails.
@@ -41,7 +42,7 @@ export interface RunOrigin {
  * - `script`: the run of a script, or its continuation.
  */
 export type RunSource =
-  'comparison' | 'saved' | 'stored' | 'first' | 'run' | 'probe' | 'search' | 'guided' | 'script' | 'shard'
+  'survivor' | 'comparison' | 'saved' | 'stored' | 'first' | 'run' | 'probe' | 'search' | 'guided' | 'script' | 'shard'
 
 /**
  * A run that some work has found. At first the fact only says how to repeat the run, by `origin.run` or by `path`.

@@ -14,6 +14,7 @@ export type StrongestFacts = { readonly [Fact in LedgerFact as Fact['type']]?: F
  * Decides which run the report shows when several sources have found one (see `RunSource`). In this list and the
  * following ones, an earlier entry is stronger.
  *
+ * - `survivor` shows a bug, where the run that it replaces may only show a missing assumption.
  * - `comparison` found a new anomaly, which the report must show instead of a violation that the base has too.
  * - `saved` and `stored` are runs of an earlier check, so the user keeps seeing the same run until it no longer fails.
  * - `first` is the finding of the first search. It is printed before any random run is made, and so must stay the
@@ -23,6 +24,7 @@ export type StrongestFacts = { readonly [Fact in LedgerFact as Fact['type']]?: F
  * - `shard` is last, so that a merge shows the same run as a check without shards whenever it has found one itself.
  */
 const WITNESS_ORDER: readonly RunSource[] = [
+  'survivor',
   'comparison',
   'saved',
   'stored',

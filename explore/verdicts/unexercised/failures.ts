@@ -5,6 +5,7 @@
  * checked. So the passes are vacuous, unless the user has declared the failure as expected. In a model, every `fail`
  * was written on purpose, and an operation need not be answered at all, so the passes stand.
  */
+import { assumptionAdviceText, valueLiteral } from '../../../kernel/base/index.js'
 import { implementationOf } from '../../../kernel/index.js'
 import type { Cluster } from '../../../kernel/system/index.js'
 import type { OperationError } from '../../judging/coverage/activity.js'
@@ -31,8 +32,11 @@ export function neverSucceeded(cluster: Cluster, observations: ObservedActivity)
   // Every message suggests the same complete list. An operation often fails because a route does, and the user should
   // not have to declare them one check at a time.
   const failing = findings.flatMap(({ names, hasFailed }) => (hasFailed ? names : []))
-  const list = [...new Set([...expected, ...failing])].map((name) => `'${name.replace(/['\\]/g, '\\$&')}'`)
-  const advice = `If that is intended, set checks: { expectedFailures: [${list.join(', ')}] }`
+  const advice = assumptionAdviceText({
+    question: 'Is the real system meant to refuse that?',
+    edit: `set checks: ${valueLiteral({ expectedFailures: [...new Set([...expected, ...failing])] })}`,
+    unchecked: 'that it can succeed',
+  })
   return findings.map(({ hasFailed, kind, names, severity, message }) => {
     const entry = { kind, status: observedStatus(observations), names, severity, message }
     if (runtime === undefined) return entry

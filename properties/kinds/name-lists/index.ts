@@ -3,18 +3,19 @@
 import { listText } from '../../../kernel/base/index.js'
 import type { Conditions } from '../conditions.js'
 
-/** The options of a property that may list configurations by name. */
-export type ListOption = 'only' | 'expectation' | 'refuted'
+type PropertyListOption = 'only' | 'expectation' | 'refuted'
+/** The options of a property, or of its suite, that may list configurations by name. */
+export type ListOption = PropertyListOption | 'acceptedAnomalies'
 
 /** The property's options that list names. A list that expects no violation anywhere leaves nothing open, and is left out. */
 export function listOptionsOf(property: Conditions): ListOption[] {
   const { appliesTo, expectation, refutedBecause } = property
-  const isOpen: Record<ListOption, boolean> = {
+  const isOpen: Record<PropertyListOption, boolean> = {
     only: appliesTo === undefined && property.only !== undefined,
     expectation: typeof expectation === 'object' && Object.values(expectation).some((each) => each?.type !== 'holds'),
     refuted: refutedBecause === undefined && Object.values(property.refuted ?? {}).some(Boolean),
   }
-  return (Object.keys(isOpen) as ListOption[]).filter((option) => isOpen[option])
+  return (Object.keys(isOpen) as PropertyListOption[]).filter((option) => isOpen[option])
 }
 
 /** Explains why a violation in a configuration without a name is `unknown`, and what would decide it. */

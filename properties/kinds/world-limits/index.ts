@@ -55,13 +55,13 @@ export function limitsExceededBy(config: Config, named: readonly Config[]): Worl
   return Object.fromEntries(exceeded)
 }
 
-/** If the protocol has a field called `bounds`, that key of `worlds` limits the field. */
-export const hasBoundsField = ({ definition }: AnyProtocol): boolean => Object.hasOwn(definition.fields ?? {}, 'bounds')
+/** If the protocol has a field called `bounds`, that key of `worlds` limits the field too. */
+const hasBoundsField = ({ definition }: AnyProtocol): boolean => Object.hasOwn(definition.fields ?? {}, 'bounds')
 
 /** The most to which each bound may be raised. A bound that is absent has no limit. */
-export function boundLimitsOf({ protocol, worlds = {} }: LimitedSuite): Readonly<Record<string, number | undefined>> {
+export function boundLimitsOf({ worlds = {} }: LimitedSuite): Readonly<Record<string, number | undefined>> {
   if (worlds === false) return Object.fromEntries(BOUNDS.map((name) => [name, 0]))
-  return typeof worlds.bounds === 'object' && !hasBoundsField(protocol) ? worlds.bounds : {}
+  return typeof worlds.bounds === 'object' ? worlds.bounds : {}
 }
 
 /** The values of a bound in the named configurations. */

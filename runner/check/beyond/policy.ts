@@ -5,7 +5,6 @@
 import { isReachability, isSafety } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, isShipped, modelKind, predicateOf } from '../../../kernel/index.js'
 import { type AnyProperty, propertiesFor, type Suite } from '../../../properties/index.js'
-import { isLimitedToHorizon } from '../../../properties/internal.js'
 import { needsComparison } from '../../counterexamples/inherited.js'
 import { isUntouchedCopy } from '../../loading/copies.js'
 import { expected, isGeneral, type Target } from '../../loading/targets.js'
@@ -78,9 +77,8 @@ export const BEYOND = {
     counts({ target, property }) {
       if (property === undefined) return true
       if (target.caughtBy !== null) return property.name === target.caughtBy
-      const isLimited = isLimitedToHorizon(property) && expected(target, property) === 'holds'
       // The base of a changed model is compared only within the horizon.
-      return !needsComparison(target, property.name) && !isLimited
+      return !needsComparison(target, property.name)
     },
   },
 } satisfies Record<string, ScopePolicy>

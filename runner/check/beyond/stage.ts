@@ -1,12 +1,14 @@
 /** Gives the generated worlds and the raised bounds of a check their turns, as `policy.ts` orders them. */
 import type { AnyProperty, Suite } from '../../../properties/index.js'
 import { expected } from '../../loading/targets.js'
+import { withAssumptionsTried } from '../assuming/beyond-trial.js'
 import { isMisjudged } from '../direct-runs.js'
 import { breaksContract, endsCheck, type Goal, hasUnexpectedViolation } from '../goal.js'
 import type { CheckPlan } from '../plan.js'
 import { configurationsBySuite, type PlannedTarget } from '../planned-targets.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import { type FurtherSearch, hasChangedAnswer, isStall, type WorldContext } from '../worlds/findings.js'
+import type { WorldsPlan } from '../worlds/plan.js'
 import { BoundsSearch } from '../worlds/raised-search.js'
 import { WorldSearch } from '../worlds/search.js'
 import { BEYOND, type StageTurn } from './policy.js'
@@ -31,6 +33,9 @@ export class BeyondScope {
   /** The suites whose first search pauses for worlds. That is of use only if a failure would end their check. */
   readonly pausing: readonly Suite[]
   readonly #goal: Goal
+  readonly #context: WorldContext
+  readonly #plan: WorldsPlan | undefined
+  readonly #raisable: readonly PlannedTarget[]
 
   constructor({ worlds: plan, sampling }: CheckPlan, planned: readonly PlannedTarget[], context: WorldContext) {
     const raisable = plan === undefined ? [] : planned.filter(({ target }) => BEYOND.raisedBounds.appliesTo(target))
@@ -39,6 +44,9 @@ export class BeyondScope {
     this.searches = [...worlds, ...bounds]
     this.pausing = sampling.goal.stopsAt === 'limits' ? [] : worlds.map(({ lead }) => lead.suite)
     this.#goal = sampling.goal
+    this.#context = context
+    this.#plan = plan
+    this.#raisable = raisable
   }
 
   /**
@@ -63,11 +71,18 @@ export class BeyondScope {
     }
   }
 
-  /** Adds what the searches did to the outcomes of the check's own targets, and appends those that did not pass. */
-  addTo(named: readonly TargetOutcome[]): TargetOutcome[] {
-    const reported = named.map((outcome) => this.searches.reduce((each, search) => search.addTo(each), outcome))
+  /** Returns the checks that did not pass, after the trial of the assumptions that would rule them out. */
+  async results(outcomes: readonly TargetOutcome[]): Promise<TargetOutcome[]> {
+    const finished = { plan: this.#plan!, raisable: this.#raisable, outcomes }
+    const results: TargetOutcome[] = []
     for (const { findings } of this.searches)
-      if (findings.result !== undefined && !isKnownStall(findings.result, reported)) reported.push(findings.result)
-    return reported
+      if (findings.result !== undefined && !isKnownStall(findings.result, [...outcomes, ...results]))
+        results.push(await withAssumptionsTried(findings.result, finished, this.#context))
+    return results
+  }
+
+  /** Adds what the searches did to the outcomes of the check's own targets. */
+  addTo(named: readonly TargetOutcome[]): TargetOutcome[] {
+    return named.map((outcome) => this.searches.reduce((each, search) => search.addTo(each), outcome))
   }
 }

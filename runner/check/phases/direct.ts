@@ -103,10 +103,6 @@ export const addDirectDoubts: SharedPhase = {
     const { checked, direct } = evidence
     ledger.add(...factsOfSuspicions(state))
     for (const { property, gap } of direct?.doubts ?? []) ledger.add({ type: 'undecided', property, gap })
-    // Any other reason for `unknown` would remain once the fairness is stated, so it is reported first.
-    const passes = state.verdicts().flatMap(({ name, verdict }) => (verdict === 'valid' ? name : []))
-    for (const { property, gap } of direct?.unstatedFairness ?? [])
-      if (passes.includes(property)) ledger.add({ type: 'undecided', property, gap })
     evidence.checked = allProperties(inputs.target).filter(
       (each) => checked.includes(each) || isMisjudged(direct, each),
     )

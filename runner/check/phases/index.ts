@@ -35,6 +35,7 @@ import { checkOtherStreams } from './streams.js'
 import { reportThrowingCatch } from './throwing-catch.js'
 import { examineUncaughtBug } from './uncaught-bug.js'
 import { listUnexercised } from './unexercised.js'
+import { askForFairness } from './unstated-fairness.js'
 
 export interface CheckPhases {
   /** They run once, at the start of the first round. */
@@ -88,6 +89,7 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
       addShardFindings,
       finishDirectRuns,
       addDirectDoubts,
+      askForFairness,
       listUnexercised,
       examineUncaughtBug,
       traceFailedAssertion,

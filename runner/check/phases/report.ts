@@ -1,7 +1,8 @@
 /**
  * Reports violations while their target is still being checked.
  *
- * It reads the outcome so far, and passes it to the listener. `reportViolations` adds nothing. `earlyReporter`, which
+ * It reads the outcome so far, and passes it to the listener. Before that, it has the assumptions tried
+ * (`assumptions.ts`). `earlyReporter`, which
  * `runs.ts` uses between batches, also shrinks the violations, and so adds their traces to the ledger.
  *
  * It stands wherever new traces may have been added, and before the next expensive search. The reports follow the order
@@ -10,11 +11,15 @@
 import type { CheckPhase, CheckState } from '../check-state.js'
 import { urgentViolations } from '../early-violations.js'
 import type { CheckedProperty } from '../result.js'
+import { tryAssumptions, tryAssumptionsOf } from './assumptions.js'
 import { shrinkFinding } from './shrink.js'
 
 export const reportViolations: CheckPhase = {
   isMandatory: true,
-  run: (state) => state.inputs.onViolations?.(state.outcome()),
+  async run(state) {
+    await tryAssumptions.run(state)
+    await state.inputs.onViolations?.(state.outcome())
+  },
 }
 
 /** Shrinks and reports the violations of random runs, while the runs continue. Call `observe` after each batch. */
@@ -27,10 +32,11 @@ export function earlyReporter(state: CheckState): { observe(): void; finish(): P
   const report = (properties: readonly CheckedProperty[], isPartial: boolean): void => {
     reported = reported.then(async () => {
       await Promise.all(properties.map((property) => shrinkFinding(state, property, 1)))
+      await tryAssumptionsOf(state, properties)
       const traces = properties.flatMap((each) => ledger.finding(each)?.trace ?? [])
       const counterexamples = new Map(traces.map((trace) => [trace.property.name, trace]))
-      const { saved } = state.outcome()
-      await onViolations({ target, properties, counterexamples, isPartial, ...(saved && { saved }) })
+      const { saved, assumptionAdvice } = state.outcome()
+      await onViolations({ target, properties, counterexamples, isPartial, assumptionAdvice, ...(saved && { saved }) })
     })
     reported.catch(() => {}) // it is awaited after the last batch
   }

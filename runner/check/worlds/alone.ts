@@ -6,6 +6,7 @@ import { traceSaver } from '../../counterexamples/save-traces.js'
 import type { WorkerPool } from '../../workers/pool.js'
 import type { Stop } from '../../workers/stop.js'
 import { withinLimit } from '../../workers/within-limit.js'
+import { withAssumptionsTried } from '../assuming/beyond-trial.js'
 import { BEYOND } from '../beyond/policy.js'
 import { worldContextOf } from '../check-targets.js'
 import type { CheckFlags } from '../options.js'
@@ -44,9 +45,13 @@ export async function searchWorlds(
   const worlds = configs && new WorldSearch(configs, plan, context)
   if (usesDatabase) await worlds?.take('saved')
   await worlds?.take('second round')
-  if (worlds?.findings.failure !== undefined) return { failedWorld: worlds.findings.failure }
-  const { raisedBounds, findings } = await searchBounds(suite, named, plan, context)
-  const failedWorld = findings?.failure ?? worlds?.findings.result ?? findings?.result
+  if (worlds?.findings.failure !== undefined)
+    return {
+      failedWorld: await withAssumptionsTried(worlds.findings.failure, { plan, raisable: [], outcomes: [] }, context),
+    }
+  const { raisedBounds, findings, raisable = [], outcomes = [] } = await searchBounds(suite, named, plan, context)
+  const found = findings?.failure ?? worlds?.findings.result ?? findings?.result
+  const failedWorld = found && (await withAssumptionsTried(found, { plan, raisable, outcomes }, context))
   return { worlds: worlds?.outcome, raisedBounds, failedWorld }
 }
 
@@ -62,7 +67,12 @@ async function searchBounds(suite: Suite, named: readonly PlannedTarget[], world
   const outcomes = (await Promise.all(rounds)).map(({ outcome }) => outcome)
   const search = new BoundsSearch(configs, worlds, context)
   await search.take('second round', outcomes)
-  return { raisedBounds: outcomes.flatMap((each) => search.addTo(each).raisedBounds ?? []), findings: search.findings }
+  return {
+    raisedBounds: outcomes.flatMap((each) => search.addTo(each).raisedBounds ?? []),
+    findings: search.findings,
+    raisable: configs,
+    outcomes,
+  }
 }
 
 /** Tries the generated worlds of the suite that `word` names. A failure is saved as in a check. */

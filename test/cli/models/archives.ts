@@ -40,12 +40,6 @@ const expiring = archiveWith('expiring', (state, now) =>
 )
 export const fullAndOld = suite(expiring, [whole])
 
-const wholeWithinHorizon = always<View>('no record is lost', isWhole, { expectation: () => ({ type: 'holds' }) })
-export const limitedToHorizon = suite(expiring, [
-  wholeWithinHorizon,
-  always<View>('no record is invented', ({ nodes }) => nodes.archive.every(({ kept, added }) => kept.size <= added)),
-])
-
 const keepingLast = (most: number) => (state: State) => state.set('kept', state.kept.takeLast(most))
 export const hundred = suite(archiveWith('hundred', keepingLast(100)), [whole])
 

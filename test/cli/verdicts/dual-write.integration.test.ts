@@ -43,7 +43,9 @@ test.each(['check', 'exhaust'])(
     const { code, text } = await run(command, design(CRASH))
     expect(code).toBe(1)
     expect(text).toContain('FAULT event from service to broker is LOST in the crash')
-    expect(text).toMatch(/The message lost in step 3 had not left service.*outbox.*declare unsent: 0/)
+    expect(text).toMatch(
+      /The message lost in step 3 had not left service.*outbox.*Does the real service .*durableSends: true/,
+    )
   },
 )
 

@@ -165,8 +165,6 @@ describe('a failure that needs both size and time', () => {
     expect((await shell(`${printed} --no-database`, { cwd })).stdout).toContain('86,401 ticks pass')
     const { targets } = JSON.parse((await quickly(`${command} --json`, { cwd })).stdout)
     expect(targets.at(-1).saved).toMatchObject([{ status: 'fails' }])
-    const limited = await shell(printed.replace('fullAndOld', 'limitedToHorizon'), { cwd })
-    expect(limited.code).toBe(0)
   })
 })
 

@@ -120,15 +120,12 @@ test.each(Array.from({ length: Math.ceil(CASES / 2) }, (_, i) => 2 * (FIRST_SEED
     const isRefutedUntil = (horizon: number): boolean =>
       [...summariesUntil(protocol, horizon)].some((summary) => !known.has(summary))
     expect(isRefutedUntil(2)).toBe(true)
-    const lastLine = (options: object): Promise<string> =>
-      lastLineOf(
-        suite(protocol as never, [always<AnyView>('known', (view) => known.has(ofView(view)), options)] as never),
-      )
-    for (const line of [await lastLine({}), await lastLine({ expectation: () => ({ type: 'holds' }) })]) {
-      if (line.startsWith('Failed')) continue
-      const [, horizon] = /^Passed\. Proved for this scope, up to tick (\d+)/.exec(line) ?? []
-      expect(horizon, line).toBeDefined()
-      expect(isRefutedUntil(Number(horizon)), line).toBe(false)
-    }
+    const line = await lastLineOf(
+      suite(protocol as never, [always<AnyView>('known', (view) => known.has(ofView(view)))] as never),
+    )
+    if (line.startsWith('Failed')) return
+    const [, horizon] = /^Passed\. Proved for this scope, up to tick (\d+)/.exec(line) ?? []
+    expect(horizon, line).toBeDefined()
+    expect(isRefutedUntil(Number(horizon)), line).toBe(false)
   },
 )

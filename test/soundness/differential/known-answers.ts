@@ -19,15 +19,9 @@ const summarise = (nodes: readonly unknown[]): string =>
 export const ofView = ({ nodes }: AnyView): string => summarise(Object.values(nodes).flat())
 export const ofState = ({ nodes }: ReferenceState): string => summarise(Object.values(nodes).map(({ state }) => state))
 
-/** An answer is that of the declared horizon. A property with an expectation is not judged beyond it. */
-const withinHorizon = (property: object): AnyProperty => ({
-  ...(property as AnyProperty),
-  expectation: () => ({ type: 'holds' }),
-})
-
-const holding = (property: object): KnownAnswer => ({ property: withinHorizon(property), isViolated: false })
+const holding = (property: object): KnownAnswer => ({ property: property as AnyProperty, isViolated: false })
 const violated = (property: object, shortest?: number): KnownAnswer => ({
-  property: withinHorizon(property),
+  property: property as AnyProperty,
   isViolated: true,
   ...(shortest !== undefined && { shortest }),
 })
@@ -45,14 +39,19 @@ export function knownAnswersOf(protocol: AnyProtocol, { levels }: NaiveResult): 
     }
   const [[lastState, stateDistance], [lastStep, stepDistance]] = [[...states].at(-1)!, [...steps].at(-1)!]
   const stepOf = (before: AnyView, after: AnyView): string => `${ofView(before)} > ${ofView(after)}`
+  // The reference has listed only the states within the horizon, and a check also searches later times.
+  const { horizon = Infinity } = (protocol.definition.clock ?? {}) as Partial<Clock>
+  const isLate = ({ time }: AnyView): boolean => time > horizon
   return [
-    holding(always<AnyView>('known states', (view) => states.has(ofView(view)))),
+    holding(always<AnyView>('known states', (view) => isLate(view) || states.has(ofView(view)))),
     violated(
       always<AnyView>('avoids a state', (view) => ofView(view) !== lastState),
       stateDistance,
     ),
     holding(sometimes<AnyView>('reaches a state', (view) => ofView(view) === lastState)),
-    holding(everyStep<AnyView>('known steps', (a, b) => ofView(a) === ofView(b) || steps.has(stepOf(a, b)))),
+    holding(
+      everyStep<AnyView>('known steps', (a, b) => isLate(b) || ofView(a) === ofView(b) || steps.has(stepOf(a, b))),
+    ),
     violated(
       everyStep<AnyView>('avoids a step', (a, b) => stepOf(a, b) !== lastStep),
       stepDistance,
