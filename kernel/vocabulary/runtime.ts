@@ -136,6 +136,8 @@ export interface ProtocolRuntime {
   readonly sourceDigest: string
   /** The digest under which an earlier release stored checkpoints of the same program. Slow. */
   formerDigest?(): string | undefined
+  /** @internal What may have changed if a trace no longer replays, as in "the model". */
+  readonly changingParts?: string
   /** The folder to which the file names in descriptions are relative. */
   readonly sourceFolder: string
   /** Properties that every suite of the protocol checks. */
