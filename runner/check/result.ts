@@ -14,6 +14,7 @@ import type { LassoLengths } from '../counterexamples/result.js'
 import type { CheckFileOutput } from '../loading/project-result.js'
 import type { Assumption } from '../summary/assumption.js'
 import type { OnlyLemmas } from '../summary/lemma-result.js'
+import type { ProgressGap } from '../summary/progress-gap.js'
 import type { ProofLimits } from '../summary/proof-limits.js'
 import type { GuidedOrigin, GuidedOutput } from './guided/result.js'
 import type { VariedOutput } from './vary/result.js'
@@ -65,6 +66,8 @@ export interface TargetOutput {
   readonly assumptions?: readonly Assumption[]
   /** What the clock's horizon and the bound on timeouts kept out of the proofs. Absent if nothing, or if no property is proved. */
   readonly proofLimits?: ProofLimits
+  /** Present if the suite has no `finally` or liveness property for this configuration, so that a design which stalls would pass. */
+  readonly progressNotChecked?: ProgressGap
   /** Present if a quick check left the times beyond the horizon to the suite's first general configuration. */
   readonly deadlinesSkipped?: true
   /** Present if a stop came before the searches had ended. A pass then rests on the runs, and on what was searched until then. */
