@@ -72,6 +72,13 @@ export const throwing = suite(payments('throwing', { atLast: 'throw' }), [once])
 export const stopsAtThird = suite(payments('stops-at-third', { atLast: 'stop', last: 3 }), [once, paid])
 
 export const stopsAtFifth = suite(payments('stops-at-fifth', { atLast: 'stop' }), [once, paid])
+export const mayStop = suite(payments('may-stop', { atLast: 'stop' }), [
+  once,
+  finallyHolds<View>(
+    'it is paid or given up',
+    ({ nodes }) => nodes.shop[0]!.isPaid || nodes.shop[0]!.retries === LAST_RETRY,
+  ),
+])
 export const limited = suite(payments('limited', { atLast: 'new key' }), [once], { worlds: { bounds: { timeout: 4 } } })
 export const unworldly = suite(payments('unworldly', { atLast: 'new key' }), [once], { worlds: false })
 export const readsSetting = suite(payments('reads-setting', { atLast: 'go on', hasSetting: true }), [

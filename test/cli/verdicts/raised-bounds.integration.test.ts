@@ -18,6 +18,7 @@ describe('a bug beyond the declared bounds', () => {
     ['twentieth', 20, 1],
     ['fromSetting', 5, 1],
     ['stopsAtThird', 3, 1],
+    ['stopsAtFifth', 5, 1],
     ['throwing', 5, 254],
   ])('fails %s with the lowest bound, and the printed command repeats that', async (name, timeouts, exit) => {
     const cwd = folder()
@@ -85,7 +86,7 @@ for (const suite of [fifth, limited, own]) testSuite(suite, { runs: 200 })`
 
 describe('a design passes', () => {
   test.each([
-    ['stopsAtFifth', '', 26],
+    ['mayStop', '', 26],
     ['readsSetting', '', 26],
     ['limited', '', 4],
     ['expecting', '', 3],
@@ -98,7 +99,7 @@ describe('a design passes', () => {
   })
 
   test('with a report that says how far the bounds were raised', async () => {
-    expect((await check('stopsAtFifth')).stdout).toMatch(/\d+ runs with raised bounds, of up to 26 timeouts/)
+    expect((await check('mayStop')).stdout).toMatch(/\d+ runs with raised bounds, of up to 26 timeouts/)
   })
 })
 
