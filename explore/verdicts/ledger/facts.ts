@@ -144,6 +144,8 @@ export interface ComparisonFact {
   /** The random runs whose violations were considered, and the violations that were compared. */
   readonly runs: number
   readonly compared: number
+  /** The permutation of nodes that the base needed for one of them, if any. */
+  readonly permutation?: Readonly<Record<string, string>>
   /** The counterexample of a new anomaly. It takes the place of the property's other witnesses. */
   readonly witness?: WitnessFact
   /** The replaced rules on which that counterexample depends, if there are any. */
