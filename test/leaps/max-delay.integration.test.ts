@@ -2,7 +2,15 @@
 import { Record } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import { check, exhaust, replay } from '../../api/index.js'
-import { type AnyProtocol, type AnyView, type Faults, System, vocabulary } from '../../kernel/index.js'
+import { settingOfTrace, stepperOf } from '../../explore/analyses/stepper/index.js'
+import {
+  type AnyProtocol,
+  type AnyView,
+  type Faults,
+  type ScheduledEvent,
+  System,
+  vocabulary,
+} from '../../kernel/index.js'
 import { withMaxDelay } from '../../kernel/internal.js'
 import { always, eventually, finallyHolds, script, suite } from '../../properties/index.js'
 import { erased } from '../protocols.js'
@@ -89,6 +97,19 @@ describe.each([
       "the clock's maxDelay makes the message book to bank arrive by tick",
     )
   })
+})
+
+test('the explorer offers no tick beyond a message that is due', async () => {
+  const subject = suiteOf(booking({ maxDelay: 50 }).short, honest)
+  const trace = (await exhaust(subject, { workers: 1 })).traces[0]!
+  const [stepper, setting] = [stepperOf(subject as never), settingOfTrace(subject as never, trace)]
+  const ticksOfferedAfter = async (...path: ScheduledEvent[]) =>
+    (await stepper.outcomes(setting, path, path.length)).flatMap(({ event }) =>
+      event.type === 'tick' ? (event.by ?? 1) : [],
+    )
+  const begin = trace.steps[0]!.event
+  expect(await ticksOfferedAfter(begin, { type: 'tick', by: 20 })).toEqual([1, 30])
+  expect(await ticksOfferedAfter(begin, { type: 'tick', by: 50 })).toEqual([])
 })
 
 test('the twin fails where its deadline lies inside a horizon that is too far to prove', async () => {
