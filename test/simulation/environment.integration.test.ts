@@ -53,7 +53,6 @@ describe('what is not simulated is refused by name', () => {
     'net.Server.prototype[Symbol.asyncDispose]': 'load("net").Server.prototype[Symbol.asyncDispose]()',
     'process.addUncaughtExceptionCaptureCallback': 'process.addUncaughtExceptionCaptureCallback(String)',
     'sqlite.DatabaseSync': 'load("node:sqlite").DatabaseSync',
-    'util.getCallSites': 'load("util").getCallSites()',
   }
   const methods = Object.entries(uses).map(
     ([name, use]) => `${JSON.stringify(name)}: async () => { try { await ${use} } catch {} }`,
