@@ -74,6 +74,13 @@ const BUGS: readonly PublishedBug[] = [
     confirmed: { serial: 1, concurrent: 2 },
   },
   {
+    name: 'job-queue',
+    target: 'job-queue.check.ts',
+    property: 'a cancelled job does not run',
+    evidence: /HGET \S+ mail → queued.*HSET \S+ mail processing/,
+    confirmed: { early: ['cancelled', false], racing: ['cancelled', true] },
+  },
+  {
     name: 'node-resque',
     // Without the flag, the check stops at a DEL that is sent again after a broken connection.
     target: 'node-resque.check.ts --config pause',
