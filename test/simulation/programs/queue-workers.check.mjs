@@ -1,6 +1,6 @@
 import { finallyHolds, suite } from 'faultline'
 import { postgres, simulation } from 'faultline/simulation'
-import PgBoss from 'pg-boss'
+import { getConstructionPlans } from 'pg-boss'
 
 const bank = simulation({
   name: 'queue-workers',
@@ -9,7 +9,7 @@ const bank = simulation({
   roles: {
     db: postgres({
       setup: [
-        PgBoss.getConstructionPlans(),
+        getConstructionPlans(),
         `select pgboss.create_queue('deposits', '{"policy": "standard"}')`,
         'create table accounts as select 0 as balance',
       ],

@@ -1,6 +1,6 @@
 /** A pg-boss worker whose handler reads a balance and then writes it. */
 import pg from 'pg'
-import PgBoss from 'pg-boss'
+import { PgBoss } from 'pg-boss'
 
 export function app() {
   const pool = new pg.Pool({ host: 'db' })

@@ -1,3 +1,3 @@
 import { pgBossSuite } from './pg-boss-suite.mjs'
 
-export const checks = await pgBossSuite('pg-boss')
+export const checks = await pgBossSuite('pg-boss-fixed')

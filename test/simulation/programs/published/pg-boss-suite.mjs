@@ -7,7 +7,7 @@ export async function pgBossSuite(release) {
   const queue = simulation({
     name: release,
     file: new URL('pg-boss.mjs', import.meta.url),
-    alias: release === 'pg-boss' ? {} : { 'pg-boss': release },
+    alias: { 'pg-boss': release },
     cluster: { app: 1 },
     roles: {
       db: postgres({
