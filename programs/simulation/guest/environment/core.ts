@@ -5,7 +5,7 @@ export { markConstructed } from './engine-errors.js'
 export { fillRandom, viewBytes } from './random.js'
 export { createRefusingStub, refuseApi, refuseNative, refuseUse } from './refusals.js'
 export { perNode, running } from './running.js'
-export { callingPackage, captureFrames, isCalledByUser } from './stack.js'
+export { callingPackage, captureFrames, getCallSites, isCalledByUser } from './stack.js'
 export { addStandIn, addStandIns, completeClass, copyData, globalStandIn, lazyMember } from './stand-ins.js'
 export { STANDING_NOTES } from './standing-notes.js'
 export {

@@ -140,7 +140,7 @@ export function installPromiseTracking(): void {
   Object.assign(promisePrototype, patch)
 }
 
-export const isPending = (promise: Promise<unknown>): boolean => !recordOf(promise).isResolved
+export const isPromisePending = (promise: Promise<unknown>): boolean => !recordOf(promise).isResolved
 
 const ignore = (): void => {}
 

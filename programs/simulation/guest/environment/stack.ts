@@ -10,6 +10,8 @@ const BUILT_IN_DEPTH = 8
 const CALLER_DEPTH = 16
 /** Deep enough to pass the frames that report a caught error. */
 const CATCHER_DEPTH = 4
+/** That of `util.getCallSites`. */
+const DEFAULT_SITE_COUNT = 10
 // The program may replace this.
 const { captureStackTrace } = Error
 
@@ -48,6 +50,22 @@ function captureSites(depth: number, callee: (...args: never[]) => unknown): Nod
 
 /** The program's frames on the current stack, innermost first, including the callers that await it. */
 export const captureFrames = (): ProgramLine[] => sourceLinesOf(captureSites(CALL_SITE_DEPTH, captureFrames))
+
+/** `util.getCallSites`. As in a stack trace, only the program's frames are listed, and no column is known. */
+export function getCallSites(countOrOptions?: unknown): object[] {
+  const sites = captureSites(CALL_SITE_DEPTH, getCallSites).flatMap((site) =>
+    sourceLinesOf([site]).map(({ file, line }) => ({
+      __proto__: null,
+      functionName: site.getFunctionName() ?? '',
+      scriptId: file,
+      scriptName: running.host.pathOf(file),
+      lineNumber: line,
+      columnNumber: 1,
+      column: 1,
+    })),
+  )
+  return sites.slice(0, typeof countOrOptions === 'number' ? countOrOptions : DEFAULT_SITE_COUNT)
+}
 
 export function isCalledByProgram(callee: (...args: never[]) => unknown): boolean {
   const files = captureSites(BUILT_IN_DEPTH, callee).map((site) => site.getFileName())

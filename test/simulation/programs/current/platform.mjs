@@ -216,6 +216,10 @@ const functions = {
     new util.MIMEType('Text/HTML; a=1').params.get('a'),
     matchesGlob('x.ts', '*.{js,ts}'),
   ],
+  callSites: () =>
+    util
+      .getCallSites(1)
+      .map(({ functionName, lineNumber, scriptName }) => [functionName, lineNumber, scriptName.split('/').at(-1)]),
   compression: () => [String(zlib.zstdDecompressSync(zlib.zstdCompressSync('text'))), zlib.crc32('text')],
   tracing: () => tracingChannel('orders').traceSync((n) => n + 1, {}, undefined, 1),
 }

@@ -1,6 +1,6 @@
 /** `node:util`. Formatting, comparison and type tests are Node's own. */
 import type * as NodeUtil from 'node:util'
-import { captureFrames, expectFunction, lazyMember, nextTick, TIMER_FUNCTIONS } from '../core.js'
+import { expectFunction, getCallSites, lazyMember, nextTick, TIMER_FUNCTIONS } from '../core.js'
 import { bridgeFunctions, callHost, hostModule } from './bridge.js'
 import { TextDecoder, TextEncoder } from './text.js'
 import { timersPromisesModule } from './timers.js'
@@ -34,12 +34,6 @@ function callbackify(original: (...args: unknown[]) => Promise<unknown>): AnyFun
     )
   }
 }
-
-/** Like a stack trace of the sandbox, it tells only files and lines. pino calls it to find its transports. */
-const getCallSites = (count?: unknown) =>
-  captureFrames()
-    .slice(0, typeof count === 'number' ? count : 10)
-    .map(({ file, line }) => ({ functionName: '', scriptId: '0', scriptName: file, lineNumber: line, columnNumber: 0 }))
 
 const functions = bridgeFunctions(host, [
   'diff',

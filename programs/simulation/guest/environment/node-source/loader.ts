@@ -7,7 +7,7 @@ import { trackBuiltIn, withOriginalBuiltIns } from '../built-ins.js'
 import { createRefusingStub, refuseApi } from '../refusals.js'
 import { running } from '../running.js'
 import { lazyMember } from '../stand-ins.js'
-import { BINDINGS, createProcess, type Exports, type Library, REPLACED_MODULES } from './surroundings.js'
+import { BINDINGS, createProcess, type NodeExports, type Library, REPLACED_MODULES } from './surroundings.js'
 
 /** The public modules that run from Node's source, and so need no stand-ins. */
 export const SOURCE_MODULES = /^(events|stream|stream\/(promises|web))$/
@@ -15,7 +15,7 @@ export const SOURCE_MODULES = /^(events|stream|stream\/(promises|web))$/
 const STATELESS = /^internal\/(assert|errors|fixed_queue|util|util\/types|validators)$/
 
 /** Node's modules import many functions that they call only for features outside the simulation. */
-const withRefusals = (members: Exports, path: string): Exports =>
+const withRefusals = (members: NodeExports, path: string): NodeExports =>
   new Proxy(members, {
     get: (_, key: string) => (key in members ? members[key] : createRefusingStub(`Node's internal ${path}.${key}`)),
   })
@@ -25,7 +25,7 @@ export class NodeSourceLoader {
   readonly #process: object
   readonly #sharedModules = new Map<string, unknown>()
   #primordials: object | undefined
-  #exceptionClasses: Exports | undefined
+  #exceptionClasses: NodeExports | undefined
 
   constructor(library: Library) {
     this.#library = library
@@ -33,7 +33,7 @@ export class NodeSourceLoader {
   }
 
   /** Returns the exports of a module such as `events` or `internal/abort_controller`. */
-  load(id: string): Exports {
+  load(id: string): NodeExports {
     if (id === 'internal/per_context/domexception') return this.#loadExceptionClasses()
     const modules = STATELESS.test(id) ? this.#sharedModules : running.scope.modules
     const key = `source ${id}`
@@ -49,7 +49,7 @@ export class NodeSourceLoader {
         throw error
       }
     }
-    return (modules.get(key) as { exports: Exports }).exports
+    return (modules.get(key) as { exports: NodeExports }).exports
   }
 
   readonly #require = (id: string): unknown => {
@@ -57,13 +57,18 @@ export class NodeSourceLoader {
     return id.startsWith('internal/') || SOURCE_MODULES.test(id) ? this.load(id) : this.#library.requireModule(id)
   }
 
-  readonly #binding = (name: string): Exports => {
+  readonly #binding = (name: string): NodeExports => {
     const members = name === 'messaging' ? this.#loadExceptionClasses() : (BINDINGS[name]?.(this.#library) ?? {})
     return withRefusals(name === 'util' ? { ...members, defineLazyProperties: this.#defineLazily } : members, name)
   }
 
   /** `source` is the module that exports all `keys`, or else names the module whose export each of them is. */
-  readonly #defineLazily = (target: object, source: string | Exports, keys: readonly string[], enumerable = true) => {
+  readonly #defineLazily = (
+    target: object,
+    source: string | NodeExports,
+    keys: readonly string[],
+    enumerable = true,
+  ) => {
     for (const key of keys) {
       const id = typeof source === 'string' ? source : (source[key] as string)
       const create = () => (id === source ? this.load(id)[key] : this.load(id))
@@ -82,7 +87,7 @@ export class NodeSourceLoader {
   }
 
   /** `DOMException` and its subclasses, which Node adds to a context as if they were part of the language. */
-  #loadExceptionClasses(): Exports {
+  #loadExceptionClasses(): NodeExports {
     if (this.#exceptionClasses !== undefined) return this.#exceptionClasses
     const classes: Record<string, typeof Error> = {}
     const transferMode = Symbol('transfer mode')

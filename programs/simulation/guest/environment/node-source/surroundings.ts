@@ -2,22 +2,22 @@
 import type * as NodeOs from 'node:os'
 import type * as NodeUtil from 'node:util'
 import type * as NodeZlib from 'node:zlib'
-import { isPending } from '../promises.js'
+import { isPromisePending } from '../promises.js'
 import { createRefusingStub } from '../refusals.js'
 import { type AsyncContext, running } from '../running.js'
 import { globalStandIn } from '../stand-ins.js'
 import { enqueueMicrotask, nextTick } from '../tasks.js'
 import { TIMER_FUNCTIONS } from '../timers.js'
 
-export type Exports = Record<string, unknown>
+export type NodeExports = Record<string, unknown>
 
 /** The simulated modules, which in turn import modules of Node's source. */
 export interface Library {
-  loadPart(name: string): Exports
+  loadPart(name: string): NodeExports
   requireModule(id: string): unknown
 }
 
-type Providers = Readonly<Record<string, (library: Library) => Exports>>
+type Providers = Readonly<Record<string, (library: Library) => NodeExports>>
 
 const hostUtil = () => running.host.builtin('util') as typeof NodeUtil
 const hostProcess = () => running.host.builtin('process') as NodeJS.Process
@@ -31,7 +31,7 @@ const TRANSFER_SYMBOLS = { kDeserialize: Symbol(), kTransfer: Symbol(), kTransfe
 /** Streams need only `nextTick`, so the whole simulated `process` is loaded on demand. */
 export function createProcess({ loadPart }: Library): object {
   return {
-    __proto__: new Proxy({}, { get: (_, key: string) => (loadPart('process').process as Exports)[key] }),
+    __proto__: new Proxy({}, { get: (_, key: string) => (loadPart('process').process as NodeExports)[key] }),
     nextTick,
     platform: 'linux',
     get versions() {
@@ -92,7 +92,7 @@ export const BINDINGS: Providers = {
   util: () => ({
     constants: { kPending: PENDING },
     privateSymbols: {},
-    getPromiseDetails: (promise: Promise<unknown>) => (isPending(promise) ? [PENDING] : []),
+    getPromiseDetails: (promise: Promise<unknown>) => (isPromisePending(promise) ? [PENDING] : []),
     getSharedArrayBufferGrowable: (buffer: SharedArrayBuffer) => buffer.growable,
   }),
 }
