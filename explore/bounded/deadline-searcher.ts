@@ -21,7 +21,7 @@ import type { RandomSource } from '../walks/schedulers/index.js'
 import { DEPTH_DEFAULT } from '../walks/schedules.js'
 import { seededSource } from '../walks/seeded-source.js'
 import { walk } from '../walks/walk.js'
-import { FollowingSearch, type Stops } from './following-clock.js'
+import { BEFORE_AND_AT_DEADLINE, FollowingSearch, omissionsOfFaults, type Stops } from './following-clock.js'
 import { lastTickAt, leapingRun } from './leaps.js'
 
 /** What was checked with one later horizon. */
@@ -174,8 +174,17 @@ export class DeadlineSearcher {
   follow(stops: Stops, reach: number, properties: readonly AnyProperty[]): DeadlineFindings {
     const system = this.#systemFor({ lastTick: reach }, SLOW_CALLS_MS.deadlines)
     const search = new FollowingSearch(system, stops, this.options.states)
-    const found = this.#judged(system, properties, search.runs())
-    return { ...found, stops: 'deadlines', horizon: Math.max(this.declared, search.lastTick), states: search.states }
+    // With `maxDelay`, a margin that is too short fails in a window that random runs miss, and faults can use up this search before it
+    // gets there. So the search with the most stops is then repeated with fewer faults.
+    const omissions = this.limitsDelays && stops === BEFORE_AND_AT_DEADLINE ? omissionsOfFaults(system) : []
+    const smaller = omissions.map((omitted) => new FollowingSearch(system, stops, this.options.states, omitted))
+    function* runs(): Generator<Run> {
+      yield* search.runs()
+      if (search.isCut) for (const each of smaller) yield* each.runs()
+    }
+    const found = this.#judged(system, properties, runs())
+    const horizon = Math.max(this.declared, ...[search, ...smaller].map(({ lastTick }) => lastTick))
+    return { ...found, stops: 'deadlines', horizon, states: search.states }
   }
 
   #limitOf(slowCallsMs: number): CatchUpLimit {

@@ -3,6 +3,7 @@
  * must stop at the deadlines of all states, and each stop multiplies the stored times. This one stays small, and so gets past several
  * deadlines in turn, each of which depends on when the one before was met. It proves nothing.
  */
+import { BUDGETS, eventOfBudget, isPartOfCrash } from '../../kernel/base/events/index.js'
 import {
   type ChosenEvent,
   EVENT,
@@ -27,6 +28,10 @@ const STATES_MAX = 60_000
 /** Working out the deadline of one step costs about as much as this many states. */
 const STATES_PER_PROBE = 10
 
+const INDEPENDENT_FAULTS = BUDGETS.filter(
+  (name) => eventOfBudget(name).isFault && !isPartOfCrash(name) && !eventOfBudget(name).isRecovery,
+)
+
 export class FollowingSearch {
   readonly #deadlines: NextDeadlines
   /** For each state, the most timeouts that were left in it. With fewer, it can do nothing new. */
@@ -35,11 +40,15 @@ export class FollowingSearch {
   readonly #deadlinesOfReceivers = new Map<number, Set<number>>()
   states = 0
   lastTick = 0
+  /** Whether the search ended at its limit. */
+  isCut = false
 
   constructor(
     private readonly system: System,
     private readonly stops: Stops,
     private readonly statesMax: number,
+    /** The kinds of event that the search leaves out. */
+    private readonly omitted: readonly number[] = [],
   ) {
     this.#deadlines = new NextDeadlines(system, system.cluster.clock!.reader.limit!)
   }
@@ -52,7 +61,8 @@ export class FollowingSearch {
       for (const run of level)
         for (const longer of this.#extensionsOf(run)) {
           yield longer
-          if (this.states + STATES_PER_PROBE * this.#deadlines.probes >= limit) return
+          this.isCut = this.states + STATES_PER_PROBE * this.#deadlines.probes >= limit
+          if (this.isCut) return
           next.push(longer)
         }
       level = next
@@ -73,8 +83,8 @@ export class FollowingSearch {
     const enabled: number[] = []
     try {
       system.enabled(state, enabled, enabled)
-      const events = enabled.filter((event) => kindOf(event) !== EVENT.tick)
-      const leaps = events.length < enabled.length ? this.#leapsFrom(state, events) : []
+      const events = enabled.filter((event) => kindOf(event) !== EVENT.tick && !this.omitted.includes(kindOf(event)))
+      const leaps = enabled.some((event) => kindOf(event) === EVENT.tick) ? this.#leapsFrom(state, events) : []
       return [...events, ...leaps].flatMap((event) =>
         Array.from({ length: system.alternativeCount(state, event) }, (_, alternative) => ({ event, alternative })),
       )
@@ -123,6 +133,16 @@ export class FollowingSearch {
     this.lastTick = Math.max(this.lastTick, this.system.timeAt(state))
     return true
   }
+}
+
+/**
+ * The kinds of event to leave out in each of several smaller searches: first every fault, and then all but one. Recoveries stay, as does
+ * the loss of what a crashed node has sent.
+ */
+export function omissionsOfFaults({ cluster: { budgets } }: System): number[][] {
+  const faults = INDEPENDENT_FAULTS.filter((name) => budgets[name] > 0).map((name) => eventOfBudget(name).kind)
+  const allButOne = faults.length < 2 ? [] : faults.map((kept) => faults.filter((each) => each !== kept))
+  return faults.length === 0 ? [] : [faults, ...allButOne]
 }
 
 /** A network that keeps ignored messages enables no delivery or timeout while it has no effect, as before its deadline. */
