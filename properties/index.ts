@@ -4,7 +4,7 @@
  */
 
 export { catalogue } from './catalogue.js'
-export { noDeadlock } from './kinds/deadlock.js'
+export { noDeadlock } from './kinds/deadlock/index.js'
 export type { ExhaustiveOptions } from './kinds/exhaustive.js'
 export { eventually, eventuallyAlways, isLiveness, leadsTo } from './kinds/liveness.js'
 export { type MachineProperty, type MachineSuite, machineSuite } from './kinds/machine-suite.js'

@@ -1,10 +1,10 @@
 /** The invariant that every machine with processes has, whether or not its suite lists it. */
-import { listText } from '../../kernel/base/index.js'
-import { ModelError, markShipped } from '../../kernel/index.js'
-import { deadlockFinderOf, type WaitingProcess } from '../../kernel/machine/internal.js'
-import { conditionsOf } from './conditions.js'
-import { declareBuiltInProperty } from './options.js'
-import type { Property, PropertyOptions, StateProperty } from './property-types.js'
+import { listText } from '../../../kernel/base/index.js'
+import { ModelError, markShipped } from '../../../kernel/index.js'
+import { deadlockFinderOf, type WaitingProcess } from '../../../kernel/machine/internal.js'
+import { conditionsOf } from '../conditions.js'
+import { declareBuiltInProperty } from '../options.js'
+import type { Property, PropertyOptions, StateProperty } from '../property-types.js'
 
 const NAME = 'no deadlock'
 

@@ -1,0 +1,8 @@
+/** The built-in invariant of a machine with processes. */
+export {
+  isDeadlockProperty,
+  isImplicitProperty,
+  missingDeadlockProperty,
+  noDeadlock,
+  standsInForProperties,
+} from './property.js'
