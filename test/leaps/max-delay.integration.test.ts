@@ -141,9 +141,9 @@ test('a script is told which of its lines the limit rules out', async () => {
   const [begin, deliver] = [{ type: 'timeout' }, { type: 'deliver' }] as const
   const tick = (by: number) => ({ type: 'tick', by }) as const
   const scripts = [
-    script('just in time', [begin, tick(50), deliver]),
-    script('late', [begin, tick(51), deliver]),
-    script('expired', [begin, { type: 'crash' }, tick(51), { type: 'restart' }, deliver]),
+    script<AnyView>('just in time', [begin, tick(50), deliver]),
+    script<AnyView>('late', [begin, tick(51), deliver]),
+    script<AnyView>('expired', [begin, { type: 'crash' }, tick(51), { type: 'restart' }, deliver]),
   ]
   const subject = suiteOf(booking({ maxDelay: 50, faults: RESTART }).correct, ...scripts)
   const { targets } = await check(subject, { runs: 10, workers: 1 })
