@@ -10,7 +10,7 @@ import { eventOf, operandOf } from './events.js'
 import type { State } from './layout.js'
 import { lookAheadFrom, withCatchUpLimit } from './look-ahead.js'
 import { isRotationIdle, judgeTimers } from './quiescence.js'
-import { followRotation, otherPhasesOf } from './rotations.js'
+import { followRotation, otherPhasesOf } from './rotations/index.js'
 import type { System } from './system.js'
 import type { TimerChain } from './timer-chains.js'
 

@@ -1,7 +1,7 @@
 /** Validates the shape of stepper requests, which come from pages and over the network. */
+import { EVENT_TYPES, type EventDefinition, eventDefinitionOf } from '../../../kernel/base/events/index.js'
 import { isRecord } from '../../../kernel/base/index.js'
 import { BUDGETS, type Json, type ScheduledEvent } from '../../../kernel/index.js'
-import { EVENT_TYPES, type EventDefinition, eventDefinitionOf } from '../../../kernel/system/index.js'
 import { TIME_MAX } from '../../../kernel/system/time/index.js'
 import type { StepperGoal, StepperSetting } from '../../../traces/report/index.js'
 

@@ -3,16 +3,8 @@ import { canStopNodes } from '../../../kernel/base/events/index.js'
 import { PairTable } from '../../../kernel/base/integers/index.js'
 import { catchModelError, isQuiescent, type State, type System } from '../../../kernel/index.js'
 import { followTimers } from '../../../kernel/internal.js'
-import {
-  clientWord,
-  otherPhasesOf,
-  type Reaction,
-  type Rotation,
-  rotationOf,
-  STIMULUS,
-  sendsNewMessage,
-  stimulusOf,
-} from '../../../kernel/system/index.js'
+import { clientWord, type Reaction, STIMULUS, sendsNewMessage, stimulusOf } from '../../../kernel/system/index.js'
+import { otherPhasesOf, type Rotation, rotationOf } from '../../../kernel/system/rotations/index.js'
 import { LETTER } from './alphabet.js'
 import type { StateContext } from './contexts.js'
 import { ACCEPT_WORDS, NO_WORDS, REJECT_WORDS, type WordFilter, type WordSet } from './diagram/index.js'

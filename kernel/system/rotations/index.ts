@@ -2,12 +2,12 @@
  * Finds the nodes whose timers only take them round a cycle of local states, as a cursor over its peers does. Such a node
  * changes for ever, and yet gets nowhere, so it need not prevent quiescence. Each state of the cycle is a *phase*.
  */
-import { catchModelError } from '../base/catch-model-error.js'
-import type { State } from './layout.js'
-import { lookAheadAt } from './look-ahead.js'
-import type { Reaction } from './reactions.js'
-import { STIMULUS, stimulusOf } from './stimuli.js'
-import type { System } from './system.js'
+import { catchModelError } from '../../base/catch-model-error.js'
+import type { State } from '../layout.js'
+import { lookAheadAt } from '../look-ahead.js'
+import type { Reaction } from '../reactions.js'
+import { STIMULUS, stimulusOf } from '../stimuli.js'
+import type { System } from '../system.js'
 
 /** Enough for a cursor over the largest cluster. A counter without end exceeds any limit, and is no rotation. */
 const PHASES_MAX = 64
