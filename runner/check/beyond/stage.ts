@@ -4,6 +4,7 @@ import { expected } from '../../loading/targets.js'
 import { withAssumptionsTried } from '../assuming/beyond-trial.js'
 import { isMisjudged } from '../direct-runs.js'
 import { breaksContract, endsCheck, type Goal, hasUnexpectedViolation } from '../goal.js'
+import { hasMixedWorkload } from '../mixed-workload.js'
 import type { CheckPlan } from '../plan.js'
 import { configurationsBySuite, type PlannedTarget } from '../planned-targets.js'
 import type { TargetOutcome } from '../target-outcome.js'
@@ -76,9 +77,18 @@ export class BeyondScope {
     const finished = { plan: this.#plan!, raisable: this.#raisable, outcomes }
     const results: TargetOutcome[] = []
     for (const { findings } of this.searches)
-      if (findings.result !== undefined && !isKnownStall(findings.result, [...outcomes, ...results]))
+      if (findings.result !== undefined && !this.#addsNothing(findings.result, [...outcomes, ...results]))
         results.push(await withAssumptionsTried(findings.result, finished, this.#context))
     return results
+  }
+
+  /** Beside a failure that counts, one with a mixed workload would only advise an option that the design fails with too. */
+  #addsNothing(result: TargetOutcome, others: readonly TargetOutcome[]): boolean {
+    const failures = [...others, ...this.searches.flatMap(({ findings }) => findings.failure ?? [])].filter(
+      ({ target, properties }) =>
+        target.suite === result.target.suite && target.caughtBy === null && breaksContract(properties),
+    )
+    return isKnownStall(result, others) || (hasMixedWorkload(result.target) && failures.length > 0)
   }
 
   /** Adds what the searches did to the outcomes of the check's own targets. */

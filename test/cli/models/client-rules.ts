@@ -12,8 +12,9 @@ interface Operation {
   side?: 'in' | 'out'
   value?: number
 }
-const { role, next, complete, protocol } = vocabulary<{
+const { role, next, complete, setTimer, protocol, extend } = vocabulary<{
   role: 'server'
+  timer: 'sweep'
   operation: Operation
   config: { clients: Operation[][] }
 }>()
@@ -66,6 +67,22 @@ export const ordered = sessions({})
 export const orderedThrows = sessions({ throws: true })
 export const orderedWhole = sessions({ whole: true })
 export const orderedBug = sessions({ hasBug: true })
+
+/** The fourth sweep forgets the count, which only raised bounds reach. */
+const sweeping = extend(ordered.protocol.definition.roles.server as Role, {
+  init: () => next(Server({ value: 0 }), setTimer('sweep')),
+  timeout: {
+    sweep: (state) =>
+      next(state.merge({ value: state.value! + 1, total: state.value === 3 ? 0 : state.total }), setTimer('sweep')),
+  },
+})
+export const orderedLateBug = suite(
+  protocol({
+    ...design('sweeping', sweeping, [[{ f: 'open' }, { f: 'close' }]], false).definition,
+    bounds: { timeout: 1 },
+  }),
+  [always<View>('sessions are counted', (view) => stateOf(view).total === stateOf(view).open.size)],
+)
 
 /** A ledger books each ticket once. The bug refuses the sixth booking that brings money in. */
 function ledger([first, second]: (string | number)[], { whole = false, hasBug = false }: Options) {

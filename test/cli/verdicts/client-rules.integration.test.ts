@@ -44,6 +44,13 @@ describe.each(['--quick', '--vary --scenarios 20 --runs 20'])('with %s', (flags)
   })
 })
 
+test('a failure with a mix gives way to one that counts with raised bounds', async () => {
+  const { code, text } = await check('orderedLateBug')
+  expect(code).toBe(1)
+  expect(text).toContain('are raised')
+  expect(text).not.toMatch(/generated workload|whole: true/)
+})
+
 test('a history checker judges any order of operations', async () => {
   expect((await check('registerReadsZero')).code).toBe(1)
 })
