@@ -24,6 +24,8 @@ const WITH_ONE_TIMEOUT = 'check text.check.ts --runs 20 --workers 1 --bounds {"t
 const CHANGED_ANSWERS: Readonly<Record<string, Partial<Case>>> = {
   // The mistake that the warning names now makes the verdict unknown.
   'inputs-liveness/set-compared-by-operator': { exitCodes: [2], pattern: '[Ww]arning' },
+  // Its nodes wait forever at their second step, which needs `mayWait` now.
+  'inputs-processes/ring': { exitCodes: [1], pattern: 'no deadlock.*wait at Receive' },
   // If nothing has passed, only a verbose report says what was checked.
   'inputs-effort/rounds-after-violation': { command: 'check model.ts --workers 1 --verbose' },
   // Their property holds only for one timeout, and a violation with raised bounds now counts. A bound that is given is not raised.
