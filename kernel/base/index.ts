@@ -1,13 +1,6 @@
 /** Values, errors and names that checkers share with the kernel. */
 
 export { checkOptionNames, describeArgument, knownName, normalizeName, type OptionShape } from './arguments.js'
-export {
-  type AssumptionAdvice,
-  assumptionAdviceLines,
-  assumptionAdviceText,
-  stringLiteral,
-  valueLiteral,
-} from './assumption-advice.js'
 export { type CitingText, withCitations } from './citations.js'
 export { errorsFieldOf } from './error-budget.js'
 export { LimitExceeded, stringifyThrown } from './errors.js'

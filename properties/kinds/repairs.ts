@@ -5,7 +5,7 @@
 import { shownNames, suggestName } from '../../kernel/base/index.js'
 import { type AnyProtocol, ModelError } from '../../kernel/index.js'
 import { describeValue } from '../../kernel/value/index.js'
-import { isAcceptedEverywhere } from './accepted-anomalies.js'
+import { isAcceptedEverywhere } from './accepted-anomalies/index.js'
 import { inheritedFrom, isListedByBase, isRepaired, variedProtocols } from './origin/index.js'
 import type { AnyProperty } from './property-types.js'
 import type { Suite } from './suite-types.js'

@@ -4,7 +4,7 @@
  */
 import type { PropertyVerdict } from '../../explore/index.js'
 import { isUnexpected } from '../../explore/vary/index.js'
-import { assumptionAdviceText } from '../../kernel/base/index.js'
+import { assumptionAdviceText } from '../../kernel/base/assumption-advice/index.js'
 import { ModelError } from '../../kernel/index.js'
 import type { Trace } from '../../traces/index.js'
 import type { Target } from '../loading/targets.js'

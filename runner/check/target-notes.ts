@@ -6,7 +6,7 @@
 import type { DeadlineSearch, IdleDeliveries, ScopeProofs } from '../../explore/bounded/index.js'
 import type { LivenessFinding } from '../../explore/liveness/graph/index.js'
 import type { Unexercised } from '../../explore/verdicts/unexercised/index.js'
-import type { AssumptionAdvice } from '../../kernel/base/index.js'
+import type { AssumptionAdvice } from '../../kernel/base/assumption-advice/index.js'
 import type { GuidedOutput } from './guided/result.js'
 import type { SavedFailure } from './result.js'
 

@@ -7,7 +7,7 @@ import {
   uncheckedAdvice,
 } from '../../explore/analyses/advice/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
-import type { AssumptionAdvice } from '../../kernel/base/index.js'
+import type { AssumptionAdvice } from '../../kernel/base/assumption-advice/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { isAssertionsProperty } from '../../properties/internal.js'
 import type { Trace } from '../../traces/index.js'

@@ -4,7 +4,7 @@
  */
 import { isDeepEqual } from '../../explore/vary/index.js'
 import type { AnyProtocol } from '../../kernel/index.js'
-import { withDurableSends, withMaxDelay, withOptions } from '../../kernel/internal.js'
+import { withDurableSends, withMaxDelay, withOptions } from '../../kernel/protocol/assumed/index.js'
 import type { Suite } from '../../properties/index.js'
 import { adaptProperty, ofMachine } from '../../properties/internal.js'
 import { withProtocol } from '../../properties/kinds/origin/index.js'

@@ -18,7 +18,6 @@ import {
   exhaustiveSystem,
   expectationIn,
   expectedReason,
-  isAcceptance,
   isWaived,
   nameOfConfig,
   propertiesAndScriptsFor,
@@ -104,12 +103,6 @@ export function expectationAt({ suite, config, exhaustive, replacedBudgets }: Ta
       ? expectationIn(suite, property, config, replacedBudgets)
       : exhaustiveExpectation(suite, property, exhaustive, replacedBudgets)
   return declared.type === 'undeclared' && suite.copiedFrom !== undefined ? { type: 'holds' } : declared
-}
-
-/** Whether the suite gives up the property in the target's configuration, with `acceptedAnomalies`. */
-export function isAcceptedAt(target: Target, name: string): boolean {
-  const property = target.suite.properties.find((each) => each.name === name)
-  return target.caughtBy === null && property !== undefined && isAcceptance(expectationAt(target, property))
 }
 
 /** The suites of a file by export name, or the shipped ones if `file` is null. Machines appear as protocols. */

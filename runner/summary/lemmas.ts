@@ -1,6 +1,6 @@
 /** Tells a failure of the contract from one of lemmas alone, and writes the waiver for the latter. */
 import type { PropertyVerdict } from '../../explore/index.js'
-import { stringLiteral } from '../../kernel/base/index.js'
+import { stringLiteral } from '../../kernel/base/assumption-advice/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { isShipped, modelKind } from '../../kernel/index.js'
 import { propertiesFor } from '../../properties/index.js'

@@ -7,7 +7,8 @@ import type { PropertyVerdict } from '../../explore/index.js'
 import { isReachability, type PropertyKind } from '../../kernel/base/property-kinds/index.js'
 import type { Expected } from '../../properties/internal.js'
 import { originalOfCopy } from '../../properties/kinds/origin/index.js'
-import { expectedViolationReason, isAcceptedAt, type Target } from '../loading/targets.js'
+import { isAcceptedAt } from '../loading/accepted.js'
+import { expectedViolationReason, type Target } from '../loading/targets.js'
 
 /** What decides whether a result passes: its verdict, or whether the suite expects that verdict. */
 export type Basis = 'verdict' | 'expectation'

@@ -1,9 +1,10 @@
 /** Finds the configurations in which a design could pass by doing nothing, because no property judges its progress. */
 import { requiresProgress } from '../../kernel/base/property-kinds/index.js'
 import { propertiesFor } from '../../properties/index.js'
-import { exhaustiveProperties, isAcceptance } from '../../properties/internal.js'
+import { exhaustiveProperties } from '../../properties/internal.js'
 import { isDeadlockProperty } from '../../properties/kinds/deadlock/index.js'
-import { expectationAt, type Target } from '../loading/targets.js'
+import { isAcceptedAt } from '../loading/accepted.js'
+import type { Target } from '../loading/targets.js'
 
 /** `only-deadlocks`: a machine's processes are checked for deadlocks, but may still loop forever. */
 export type ProgressGap = 'no-property' | 'only-deadlocks'
@@ -13,7 +14,7 @@ export function progressGapOf(target: Target): ProgressGap | undefined {
   const { suite, config, exhaustive, caughtBy } = target
   if (caughtBy !== null) return undefined
   const applicable = exhaustive === undefined ? propertiesFor(suite, config) : exhaustiveProperties(suite, exhaustive)
-  const promised = applicable.filter((property) => !isAcceptance(expectationAt(target, property)))
+  const promised = applicable.filter(({ name }) => !isAcceptedAt(target, name))
   if (promised.some(requiresProgress)) return undefined
   return promised.some(isDeadlockProperty) ? 'only-deadlocks' : 'no-property'
 }

@@ -5,8 +5,9 @@
 import { isShipped } from '../../kernel/index.js'
 import type { Suite } from '../../properties/index.js'
 import { findTitle, propertyTitle } from '../../traces/index.js'
+import { isAcceptedAt } from '../loading/accepted.js'
 import { isUntouchedCopy } from '../loading/copies.js'
-import { isAcceptedAt, type Target } from '../loading/targets.js'
+import type { Target } from '../loading/targets.js'
 import { type Assumption, assume } from './assumption.js'
 
 type SuiteRule = (target: Target) => Assumption[]

@@ -11,7 +11,7 @@ import {
   System,
   vocabulary,
 } from '../../kernel/index.js'
-import { withMaxDelay } from '../../kernel/internal.js'
+import { withMaxDelay } from '../../kernel/protocol/assumed/index.js'
 import { always, eventually, finallyHolds, script, suite } from '../../properties/index.js'
 import { erased } from '../protocols.js'
 

@@ -16,7 +16,7 @@ import {
   System,
   vocabulary,
 } from '../../kernel/index.js'
-import { longestDelayOf } from '../../kernel/internal.js'
+import { longestDelayOf } from '../../kernel/run/longest-delay/index.js'
 import { isEnabled } from '../../kernel/system/index.js'
 import { tickEvent } from '../../kernel/system/time/index.js'
 import { always } from '../../properties/index.js'

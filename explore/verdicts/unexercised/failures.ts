@@ -5,7 +5,7 @@
  * checked. So the passes are vacuous, unless the user has declared the failure as expected. In a model, every `fail`
  * was written on purpose, and an operation need not be answered at all, so the passes stand.
  */
-import { assumptionAdviceText, valueLiteral } from '../../../kernel/base/index.js'
+import { assumptionAdviceText, valueLiteral } from '../../../kernel/base/assumption-advice/index.js'
 import { implementationOf } from '../../../kernel/index.js'
 import type { Cluster } from '../../../kernel/system/index.js'
 import type { OperationError } from '../../judging/coverage/activity.js'

@@ -3,7 +3,7 @@
  * drop such errors. A misspelt column would then leave the database untouched, and every property would pass. So the
  * passes are vacuous after a programming error, if no statement ran, or if statements failed and no data changed.
  */
-import { assumptionAdviceText } from '../../../kernel/base/index.js'
+import { assumptionAdviceText } from '../../../kernel/base/assumption-advice/index.js'
 import type { Cluster } from '../../../kernel/system/index.js'
 import { type FailedStatement, statementKey } from '../../judging/coverage/statement-activity.js'
 import { namesText, type ObservedActivity, observedStatus, scopeText, type Unexercised } from './unexercised.js'

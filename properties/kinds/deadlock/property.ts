@@ -1,4 +1,5 @@
 /** The invariant that every machine with processes has, whether or not its suite lists it. */
+import { assumptionAdviceText } from '../../../kernel/base/assumption-advice/index.js'
 import { listText } from '../../../kernel/base/index.js'
 import { ModelError, markShipped } from '../../../kernel/index.js'
 import { deadlockFinderOf, type WaitingProcess } from '../../../kernel/machine/internal.js'
@@ -30,7 +31,11 @@ function explain(variables: object): string[] {
   return [
     `No step can change the state, and ${describeWaiting(stuck)}.`,
     ...(allowed === undefined ? [] : [`As allowed, ${describeWaiting(allowed)}.`]),
-    'If a process is meant to wait forever, list its waiting steps in the option mayWait of its sequence.',
+    assumptionAdviceText({
+      question: 'May a real process wait there forever?',
+      edit: 'list that step in mayWait of its sequence.',
+      unchecked: 'such waits',
+    }),
   ]
 }
 

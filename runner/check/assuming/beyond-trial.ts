@@ -14,7 +14,7 @@ import type { FurtherSearch, WorldContext } from '../worlds/findings.js'
 import type { WorldsPlan } from '../worlds/plan.js'
 import { BoundsSearch } from '../worlds/raised-search.js'
 import { WorldSearch } from '../worlds/search.js'
-import { type Need, type TrialResult, tryStatements } from './law.js'
+import { type Need, type TrialAnswer, tryStatements } from './law.js'
 import { needsOfRun, needsOfWorld } from './needs.js'
 import { asTraceOfModel, changesRuns, inSuite, targetAssuming } from './trial-targets.js'
 import { adviceToState, GIVING_UP_ADVICE, worldsOptionWith } from './wording.js'
@@ -40,7 +40,7 @@ export async function withAssumptionsTried(
   if (hasMixedWorkload(target)) return failure
   let lastFailure = failure
   let searches = 0
-  const search = async (statements: Statements): Promise<TrialResult<TargetOutcome>> => {
+  const search = async (statements: Statements): Promise<TrialAnswer<TargetOutcome>> => {
     searches++
     const found = await repeatSearch(failure, statements, finished, context)
     if (context.stop.reason() !== undefined) return 'undecided'

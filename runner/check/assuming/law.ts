@@ -19,18 +19,18 @@ export interface Need {
 }
 
 /** `undecided` is the result of a trial that a stop or an error has ended. */
-export type TrialResult<Failure> = Failure | 'no failure' | 'undecided'
+export type TrialAnswer<Failure> = Failure | 'no failure' | 'undecided'
 
 export interface Trials<Failure> {
   /** The most fitting need comes first. */
   needsOf(failure: Failure): readonly Need[]
-  search(statements: Statements): Promise<TrialResult<Failure>>
+  search(statements: Statements): Promise<TrialAnswer<Failure>>
   /** Whether a further trial is worth its cost, once some statements are known to work. It must depend only on counts. */
   mayRefine(): boolean
 }
 
 /** At most one of the two is present. */
-export interface Finding<Failure> {
+export interface TrialsOutcome<Failure> {
   /** With these, the search finds no failure. */
   readonly statements?: Statements
   /** A failure that occurs with the statements that were tried, and that no further one rules out. */
@@ -52,7 +52,7 @@ interface Denial {
   readonly limits: ReadonlyMap<string, number>
 }
 
-export async function tryStatements<Failure>(first: Failure, trials: Trials<Failure>): Promise<Finding<Failure>> {
+export async function tryStatements<Failure>(first: Failure, trials: Trials<Failure>): Promise<TrialsOutcome<Failure>> {
   const needs = [trials.needsOf(first)]
   if (needs[0]!.length === 0) return {}
   let working: Denial | undefined

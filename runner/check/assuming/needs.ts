@@ -1,6 +1,7 @@
 /** Lists what a failure rests on that the real system may rule out: in its run, and in the world in which it was found. */
 import { catchModelError } from '../../../kernel/index.js'
-import { allowsMaxDelay, longestDelayOf } from '../../../kernel/internal.js'
+import { allowsMaxDelay } from '../../../kernel/protocol/assumed/index.js'
+import { longestDelayOf } from '../../../kernel/run/longest-delay/index.js'
 import { buildCluster } from '../../../kernel/system/index.js'
 import { lastTickOf, replayTrace, systemOf, type Trace } from '../../../traces/index.js'
 import { neededDropsOf, resendAfter } from '../../counterexamples/dropped-sends.js'

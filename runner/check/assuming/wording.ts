@@ -1,12 +1,14 @@
 /** Puts statements into words, as advice to make them. */
+
+import { type AssumptionAdvice, valueLiteral } from '../../../kernel/base/assumption-advice/index.js'
 import type { BudgetName } from '../../../kernel/base/events/index.js'
-import { type AssumptionAdvice, listText, valueLiteral } from '../../../kernel/base/index.js'
+import { listText } from '../../../kernel/base/index.js'
 import type { WorldLimits } from '../../../properties/kinds/world-limits/index.js'
 import { count } from '../../../traces/render/index.js'
 import { type Statements, withLimits } from '../../loading/statements.js'
 import type { Target } from '../../loading/targets.js'
 import { countOfBudget } from '../wording/faults-text.js'
-import { sizeText } from '../worlds/exceeded-sizes.js'
+import { fieldSizeText } from '../worlds/exceeded-sizes.js'
 
 type Settings = Readonly<Record<string, unknown>>
 
@@ -64,7 +66,7 @@ export const worldsOptionWith = ({ suite }: Target, limits: WorldLimits): string
 function limitsAdvice(target: Target, limits: WorldLimits): AssumptionAdvice {
   const sizes = Object.entries(limits).flatMap(([field, limit]) =>
     typeof limit === 'number'
-      ? sizeText(target.protocol, field, limit)
+      ? fieldSizeText(target.protocol, field, limit)
       : Object.entries(limit!).map(([budget, most]) => countOfBudget(budget as BudgetName, most!)),
   )
   return {

@@ -10,7 +10,7 @@ import type { WitnessFact } from '../../../explore/verdicts/ledger/index.js'
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import type { Trace } from '../../../traces/index.js'
 import type { Statements } from '../../loading/statements.js'
-import { type TrialResult, tryStatements } from '../assuming/law.js'
+import { type TrialAnswer, tryStatements } from '../assuming/law.js'
 import { needsOfRun } from '../assuming/needs.js'
 import { asTraceOfModel } from '../assuming/trial-targets.js'
 import { adviceToState } from '../assuming/wording.js'
@@ -48,7 +48,7 @@ export async function tryAssumptionsOf(state: SharedState, properties: readonly 
     if (fact?.trace === undefined || !isUnexpected || isReachability(property) || tried.has(name)) continue
     tried.add(name)
     let work = 0
-    const search = async (statements: Statements): Promise<TrialResult<Trace>> => {
+    const search = async (statements: Statements): Promise<TrialAnswer<Trace>> => {
       if (inputs.stop.reason() !== undefined) return 'undecided'
       state.announce('trial of an assumption')
       const outcome = await checkAssuming(statements, name)
@@ -70,7 +70,7 @@ export async function tryAssumptionsOf(state: SharedState, properties: readonly 
 }
 
 /** A violation of the same property is preferred, because the user can then compare the two runs. */
-function failureOf(outcome: TargetOutcome, violated: string): TrialResult<Trace> {
+function failureOf(outcome: TargetOutcome, violated: string): TrialAnswer<Trace> {
   const { properties, counterexamples, error, interrupted } = outcome
   const failed = properties.filter((each) => hasUnexpectedViolation([each]) || each.cause === 'no-progress')
   const first = failed.find(({ name }) => name === violated) ?? failed[0]

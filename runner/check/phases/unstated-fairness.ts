@@ -5,7 +5,9 @@
  * It reads the direct runs' list of such properties, and adds an `undecided` fact for each. It follows the doubts, because any other
  * reason for `unknown` would remain once the fairness is stated, and so is reported first.
  */
-import { assumptionAdviceText, listText, valueLiteral } from '../../../kernel/base/index.js'
+
+import { assumptionAdviceText, valueLiteral } from '../../../kernel/base/assumption-advice/index.js'
+import { listText } from '../../../kernel/base/index.js'
 import type { SharedPhase, SharedState } from '../check-state.js'
 
 /** Each action costs a trial. */

@@ -26,7 +26,7 @@ function holdsWorkload({ definition: { fields, configs } }: AnyProtocol, field: 
 }
 
 /** Examples: `4 participants`, `12 operations`, `n = 5`. */
-export function sizeText(protocol: AnyProtocol, field: string, size: number): string {
+export function fieldSizeText(protocol: AnyProtocol, field: string, size: number): string {
   if (holdsWorkload(protocol, field)) return count(size, 'operation')
   const samples = samplesOf(protocol.definition.configs, field)
   if (samples.some((each) => Array.isArray(each) && each.some(Array.isArray))) return `${size} items in ${field}`

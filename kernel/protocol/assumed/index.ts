@@ -1,6 +1,6 @@
 /** Derives a protocol that states one more assumption, so that a check can try a piece of advice before it gives it. */
-import type { AnyProtocol, Clock, ErasedProtocol } from './protocol.js'
-import { baseOf, markExtended, registerVariant } from './provenance.js'
+import type { AnyProtocol, Clock, ErasedProtocol } from '../protocol.js'
+import { baseOf, markExtended, registerVariant } from '../provenance.js'
 
 /** The result has the name of `protocol`, and is a variant of the same base. */
 export function withOptions(protocol: AnyProtocol, options: Partial<ErasedProtocol>): AnyProtocol {

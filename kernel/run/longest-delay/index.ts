@@ -1,9 +1,9 @@
 /** Measures the delays of a run as `maxDelay` counts them, whether or not its clock has that option. */
-import { EVENT } from '../base/events/index.js'
-import { kindOf, operandOf, ticksOf } from '../system/events.js'
-import type { StepLog } from '../system/successor.js'
-import { isAging, isAwaited } from '../system/time/delays.js'
-import type { Run } from './run.js'
+import { EVENT } from '../../base/events/index.js'
+import { kindOf, operandOf, ticksOf } from '../../system/events.js'
+import type { StepLog } from '../../system/successor.js'
+import { isAging, isAwaited } from '../../system/time/delays.js'
+import type { Run } from '../run.js'
 
 export interface Delay {
   readonly ticks: number

@@ -1,11 +1,11 @@
 /** The option `acceptedAnomalies`, with which a suite gives up a guarantee in some or all of its configurations. */
-import { suggestName } from '../../kernel/base/index.js'
-import { type AnyProtocol, ModelError, unknownNameError } from '../../kernel/index.js'
-import { describeValue } from '../../kernel/value/index.js'
-import type { ResolvedConfig } from './conditions.js'
-import type { AnyProperty } from './property-types.js'
-import type { Acceptance, Suite } from './suite-types.js'
-import { findProperty } from './waivers.js'
+import { suggestName } from '../../../kernel/base/index.js'
+import { type AnyProtocol, ModelError, unknownNameError } from '../../../kernel/index.js'
+import { describeValue } from '../../../kernel/value/index.js'
+import type { ResolvedConfig } from '../conditions.js'
+import type { AnyProperty } from '../property-types.js'
+import type { Acceptance, Suite } from '../suite-types.js'
+import { findProperty } from '../waivers.js'
 
 type AcceptingSuite = Pick<Suite, 'acceptedAnomalies'>
 
@@ -14,6 +14,9 @@ const acceptanceOf = ({ acceptedAnomalies = {} }: AcceptingSuite, name: string):
 
 export const isAcceptedEverywhere = (suite: AcceptingSuite, name: string): boolean =>
   typeof acceptanceOf(suite, name) === 'string'
+
+/** Whether an expectation is one that this option has given. */
+export const isAcceptance = (expected: { readonly type: string }): boolean => 'isAccepted' in expected
 
 /** Whether the property is given up in a list of configurations, which says nothing about one that has no name. */
 export const acceptsByName = (suite: AcceptingSuite, name: string): boolean =>
