@@ -6,6 +6,7 @@ import { nodeHost } from './node.js'
 import { cachedSyntax } from './syntax-cache.js'
 
 export type { RunnerHost } from './host.js'
+export { watchInVitest } from './vitest-watch.js'
 
 let current = nodeHost
 setSyntaxCache(cachedSyntax)

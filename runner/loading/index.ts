@@ -37,5 +37,4 @@ export {
 } from './targets.js'
 export { unknownShippedProtocol, unknownSystemModel } from './unknown-protocol.js'
 export { protocolUsuallyCalled } from './usual-names.js'
-export { watchInVitest } from './vitest-watch.js'
 export type { WireTarget } from './wire-target.js'

@@ -1,5 +1,5 @@
 /** Lets a protocol declare the files of the programs that it bundles. A model does not import them, but needs them to load on another machine. */
-import { watchInVitest } from './vitest-watch.js'
+import { watchInVitest } from '../host/index.js'
 
 export interface ProgramSources {
   /** The absolute path of the entry file as the model names it, which may contain symbolic links. */

@@ -9,19 +9,23 @@ import { run } from '../cli/run.js'
 test.each([
   ['async', 'booking.ts', 'booking.test.ts'],
   ['postgres', 'schema.sql', 'shop.test.ts'],
-])('in the starter %s, --changed selects the test after an edit of %s, and only then', { tags: ['long'] }, async (starter, file, selected) => {
-  const cwd = createLinkedProject()
-  cpSync(join(REPOSITORY, 'cli/init/template', starter), cwd, { recursive: true })
-  writeFileSync(join(cwd, '.gitignore'), 'node_modules')
-  const git = (args: string) => execFileSync('git', args.split(' '), { cwd, stdio: 'ignore' })
-  for (const args of ['init', 'add .', '-c user.name=a -c user.email=a@example.com commit -m start']) git(args)
-  const listAfterEditing = async (name: string): Promise<string> => {
-    appendFileSync(join(cwd, name), '\n')
-    return (await tool(cwd, 'vitest/vitest.mjs', ['list', '--filesOnly', '--changed'])).stdout
-  }
-  expect(await listAfterEditing('README.md')).not.toContain(selected)
-  expect(await listAfterEditing(file)).toContain(selected)
-})
+])(
+  'in the starter %s, --changed selects the test after an edit of %s, and only then',
+  { tags: ['long'] },
+  async (starter, file, selected) => {
+    const cwd = createLinkedProject()
+    cpSync(join(REPOSITORY, 'cli/init/template', starter), cwd, { recursive: true })
+    writeFileSync(join(cwd, '.gitignore'), 'node_modules')
+    const git = (args: string) => execFileSync('git', args.split(' '), { cwd, stdio: 'ignore' })
+    for (const args of ['init', 'add .', '-c user.name=a -c user.email=a@example.com commit -m start']) git(args)
+    const listAfterEditing = async (name: string): Promise<string> => {
+      appendFileSync(join(cwd, name), '\n')
+      return (await tool(cwd, 'vitest/vitest.mjs', ['list', '--filesOnly', '--changed'])).stdout
+    }
+    expect(await listAfterEditing('README.md')).not.toContain(selected)
+    expect(await listAfterEditing(file)).toContain(selected)
+  },
+)
 
 test('watch mode reruns a test that knows nothing of the files of its program', async () => {
   const cwd = createLinkedProject()
