@@ -26,6 +26,11 @@ const CHANGED_ANSWERS: Readonly<Record<string, Partial<Case>>> = {
   'inputs-liveness/set-compared-by-operator': { exitCodes: [2], pattern: '[Ww]arning' },
   // Its nodes wait forever at their second step, which needs `mayWait` now.
   'inputs-processes/ring': { exitCodes: [1], pattern: 'no deadlock.*wait at Receive' },
+  // The service listens, but its handler never waits, so no two requests can overlap and `behavesSerially` could not have failed.
+  'inputs-platform/import-meta-main': {
+    exitCodes: [2],
+    pattern: 'no two operations overlapped.*no operation hangs +finally +proved',
+  },
   // If nothing has passed, only a verbose report says what was checked.
   'inputs-effort/rounds-after-violation': { command: 'check model.ts --workers 1 --verbose' },
   // Their property holds only for one timeout, and a violation with raised bounds now counts. A bound that is given is not raised.
