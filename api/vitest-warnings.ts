@@ -1,6 +1,7 @@
 /** The warnings and notes that follow the last test of a suite. */
-import { summariseCheck, type TargetOutcome, uncountedFailuresOf } from '../runner/check/index.js'
+import { checkAssumptions, summariseCheck, type TargetOutcome, uncountedFailuresOf } from '../runner/check/index.js'
 import {
+  assumptionPhrases,
   failedWorldText,
   programProofNotes,
   progressGapTexts,
@@ -8,7 +9,7 @@ import {
   warningLines,
 } from '../runner/check/wording/index.js'
 import { configName } from '../runner/loading/index.js'
-import { effectNotes, skippedDeadlinesTexts, unreachedConstantsTexts } from '../runner/summary/index.js'
+import { effectNotes, narrowsCheck, skippedDeadlinesTexts, unreachedConstantsTexts } from '../runner/summary/index.js'
 import { findTitle } from '../traces/index.js'
 import type { SuiteChecks } from './vitest-checks.js'
 
@@ -28,11 +29,18 @@ export function closingLines(checks: SuiteChecks): string[] {
   return [
     ...warningLines(outcomes, settings.verbose === true),
     ...programProofNotes(outcomes),
+    ...statedAssumptionNotes(configs),
     ...[...skippedDeadlinesTexts(outcomes), ...undecided, ...constants, ...progressGapTexts(configs)].map(
       (text) => `note: not checked: ${text}`,
     ),
     ...warnings.map((text) => `warning: ${text}`),
   ]
+}
+
+/** A passing test says nothing of its scope, so an assumption that may hide a bug would otherwise go unnoticed. */
+function statedAssumptionNotes(configs: readonly TargetOutcome[]): string[] {
+  const phrases = assumptionPhrases(configs.map((outcome) => checkAssumptions(outcome).filter(narrowsCheck)))
+  return phrases.length === 0 ? [] : [`note: assumes: ${phrases.join('; ')}`]
 }
 
 /** The test of a script that must be impossible passes silently, although a timer may be all that the story waits for. */

@@ -29,7 +29,10 @@ export function neverRanLines(
     )
   const never = new Set(reports.flatMap(({ handlersNever }) => handlersNever).filter((name) => !hasRun(name)))
   const { target } = outcomes[0]!
-  return neverRanLine(target, [...never], unreached?.get(target), style, namesSuite ? ` in ${target.name}` : '')
+  // The run that has reached such a property may have run this very code.
+  const hasFarWitness = outcomes.some(({ properties }) => properties.some(({ reachedWith }) => reachedWith))
+  const where = `${namesSuite ? ` in ${target.name}` : ''}${hasFarWitness ? ' within the declared bounds' : ''}`
+  return neverRanLine(target, [...never], unreached?.get(target), style, where)
 }
 
 /** Example: `Never ran: b.recover, model.ts:13, 41-44, part of 50`. Returns nothing if all code ran. */

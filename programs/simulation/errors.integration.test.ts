@@ -23,6 +23,8 @@ test.each([
   ['missing()', 'violation'],
   ["(await call('db', 'get')).a.b", 'violation'],
   ['Object.keys(undefined)', 'violation'],
+  ['try { Temporal.PlainDate.from({ year: 2026 }) } catch (error) { return error.message }', 'nothing'],
+  ['try { Temporal.Now.instant() + 1 } catch (error) { return error.message }', 'violation'],
   ['(function f() { return f() + 1 })()', 'violation'],
   ["await call('db', 'typo', {}).catch(() => 0)", 'violation'],
   ['try { null.a } catch (error) { console.error(error) }', 'violation'],

@@ -80,6 +80,23 @@ export interface Assumption {
   readonly role?: string
 }
 
+/** The kinds that come from an option with which an author can silence a violation. A waiver has a skipped test of its own. */
+const NARROWING_KINDS: readonly Assumption['kind'][] = [
+  'world-limits',
+  'no-worlds',
+  'whole-lists',
+  'max-delay',
+  'durable-senders',
+  'waiting',
+  'conditional-waiting',
+  'accepted',
+  'expected-failures',
+  'disabled-checks',
+]
+
+/** Whether even a report without a full list of assumptions must name this one. */
+export const narrowsCheck = ({ kind }: Assumption): boolean => NARROWING_KINDS.includes(kind)
+
 /** Returns one assumption about the items that are not `false`, or none if there is no such item. */
 export const assume = (kind: Assumption['kind'], ...of: readonly (string | false)[]): Assumption[] =>
   of.some((each) => each !== false) ? [{ kind, of: [...new Set(of.filter((each) => each !== false))] }] : []

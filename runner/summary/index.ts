@@ -1,6 +1,6 @@
 /** The one conclusion from which the exit code and all headlines derive. */
 
-export type { Assumption } from './assumption.js'
+export { type Assumption, narrowsCheck } from './assumption.js'
 export { assumptionsOf } from './assumptions.js'
 export { effectNotes } from './change-effects.js'
 export { isBadInput } from './error-exit-code.js'

@@ -70,7 +70,7 @@ function limitsAdvice(target: Target, limits: WorldLimits): AssumptionAdvice {
       : Object.entries(limit!).map(([budget, most]) => countOfBudget(budget as BudgetName, most!)),
   )
   return {
-    question: `Does the real system have at most ${listText(sizes)}?`,
+    question: `Does the real system have at most ${listText(sizes)}${limits.bounds ? ' in a whole run' : ''}?`,
     edit: `add this option to the suite: ${worldsOptionWith(target, limits)}`,
     unchecked: 'all runs with more',
   }

@@ -12,7 +12,7 @@ import {
   type WorldFailure,
   type WorldResult,
 } from '../../../explore/vary/index.js'
-import { isReachability } from '../../../kernel/base/property-kinds/index.js'
+import { isLiveness, isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, ModelError } from '../../../kernel/index.js'
 import { buildCluster } from '../../../kernel/system/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
@@ -27,10 +27,17 @@ import { BEYOND, type StageTurn } from '../beyond/policy.js'
 import { PHASE_BUDGETS } from '../budgets.js'
 import { runDirectly } from '../direct-runs.js'
 import { hasMixedWorkload } from '../mixed-workload.js'
-import { allProperties, separateLiveness, type TargetOutcome, type WorldsOutcome } from '../target-outcome.js'
+import {
+  allProperties,
+  keepProperties,
+  separateLiveness,
+  type TargetOutcome,
+  type WorldsOutcome,
+} from '../target-outcome.js'
 import { confirmFailure, type FurtherSearch, isStall, type WorldContext, WorldFindings } from './findings.js'
 import type { WorldsPlan } from './plan.js'
 import { propertiesShowing, savedWorldsOf } from './saved.js'
+import { configsAtLimits, EFFORT_AT_LIMITS } from './stated-limits.js'
 import { type UnfinishedWorld, unfinishedOutcome } from './unfinished.js'
 import type { JobOnWorld } from './worker.js'
 import { withJudgedWorkload } from './workload.js'
@@ -100,6 +107,25 @@ export class WorldSearch implements FurtherSearch {
       if (ofContract !== undefined) await this.#examine(ofContract)
     }
     if (ofLemma !== undefined && findings.failure === undefined) await this.#examine(ofLemma)
+    if (turn === 'second round') await this.#searchStatedLimits()
+  }
+
+  async #searchStatedLimits(): Promise<void> {
+    const { findings, context } = this
+    const plan = { ...this.plan.reproduction, ...EFFORT_AT_LIMITS }
+    for (const { fields, config } of configsAtLimits(this.lead)) {
+      if (findings.result !== undefined || context.stop.reason() !== undefined) return
+      const whole = this.#targetIn(config, undefined)
+      const target = whole && keepProperties(whole, (each) => !isLiveness(each) && findings.open.includes(each))
+      if (target === undefined || target.properties.length === 0) continue
+      reportPhase({ name: `stated limits of ${this.lead.name}` })
+      const { counterexamples, error } = await context.checkWorld(target, plan, false)
+      const [property] = counterexamples.keys()
+      if (property === undefined && error === undefined) continue
+      const failing = this.#targetIn(config, property)!
+      const checked = await confirmFailure(context, failing, plan, { property, path: undefined, smallest: fields })
+      if (checked !== undefined) findings.add(checked)
+    }
   }
 
   /** How far the worlds went. Undefined if there were none, or one has failed the suite. */

@@ -1,6 +1,6 @@
 /** Designs that are correct under an assumption which they leave unsaid. Each has a twin whose bug the assumption does not excuse. */
 import { always, finallyHolds, suite, type ViewOf, vocabulary } from 'faultline'
-import { Record } from 'immutable'
+import { List, Record } from 'immutable'
 
 /** A sender repeats a request for 100 ticks, and the receiver remembers it for `memory` ticks. */
 export function deduplication(memory: number, stated: { maxDelay?: number } = {}) {
@@ -59,6 +59,41 @@ export function relaying(hasBug: boolean, stated: { durableSends?: true } = {}) 
     faults: { crash: 1, restart: 1 },
   })
   return suite(design, [finallyHolds<ViewOf<typeof design>>('once', ({ nodes }) => nodes.sink[0]!.items === 1)])
+}
+
+/** A value is safe once three volatile copies have answered. The bug takes a duplicated answer for a further copy. */
+export function copying(hasBug: boolean, options = {}) {
+  const { role, next, send, protocol } = vocabulary<{
+    role: 'owner' | 'copy'
+    message: { type: 'keep' } | { type: 'kept' }
+    config: { faults: { crash?: number; restart?: number; duplication?: number } }
+  }>()
+  const [Owner, Copy] = [Record({ answers: List<string>() }), Record({ hasValue: false })]
+  const owner = role({
+    reliable: true,
+    init: ({ nodes }) => next(Owner(), ...nodes.copy.map((to) => send(to, { type: 'keep' }))),
+    receive: {
+      kept: ({ answers }, { from }) =>
+        next(Owner({ answers: !hasBug && answers.includes(from) ? answers : answers.push(from).sort() })),
+    },
+  })
+  const copy = role({
+    init: () => Copy(),
+    receive: { keep: (_, { from }) => next(Copy({ hasValue: true }), send(from, { type: 'kept' })) },
+  })
+  const faults = { crash: 1, restart: 1, duplication: 1 }
+  const design = protocol({
+    name: 'copying',
+    roles: { owner, copy },
+    cluster: () => ({ owner: 1, copy: 3 }),
+    configs: { default: { faults } },
+    fields: { faults: { about: 'fault budgets', budgets: faults } },
+    workload: () => [],
+    faults: (config) => config.faults,
+  })
+  const isKept = ({ nodes }: ViewOf<typeof design>) =>
+    nodes.owner[0]!.answers.size < 3 || nodes.copy.some(({ hasValue }) => hasValue)
+  return suite(design, [always('kept', isKept)], options)
 }
 
 interface Sizes {

@@ -7,7 +7,7 @@ import { projectWith } from '../sharded.js'
 
 async function check(expression: string, command = 'check --quick') {
   const cwd = projectWith('assuming.ts')
-  const names = 'deduplication, relaying, retrying, sized'
+  const names = 'copying, deduplication, relaying, retrying, sized'
   writeFileSync(
     join(cwd, 'model.ts'),
     `import { ${names} } from './assuming.js'\nexport const checks = ${expression}\n`,
@@ -91,11 +91,20 @@ describe('a generated world', () => {
   })
 })
 
+test('a stated number of crashes is searched, also together with the other faults', async () => {
+  const stated = '{ worlds: { faults: { crash: 2 } } }'
+  expect((await check(`copying(false, ${stated})`)).code).toBe(0)
+  expect(await check(`copying(true, ${stated})`)).toMatchObject({
+    code: 1,
+    text: expect.stringContaining('found with 2 crashes'),
+  })
+})
+
 test('a design that gives up is first advised to allow that outcome, and then to limit the bound', async () => {
   const { code, text } = await check('retrying()')
   expect(code).toBe(1)
   expect(text).toMatch(
-    /allow that outcome in the predicate.*at most 4 timeouts.*\{ worlds: \{ bounds: \{ timeout: 4 \} \} \}/,
+    /allow that outcome in the predicate.*at most 4 timeouts in a whole run.*\{ worlds: \{ bounds: \{ timeout: 4 \} \} \}/,
   )
   expect((await check('retrying({ worlds: { bounds: { timeout: 4 } } })')).code).toBe(0)
 })

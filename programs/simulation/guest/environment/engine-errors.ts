@@ -5,6 +5,8 @@
 
 const DEFECT_CLASSES = [TypeError, ReferenceError]
 const STACK_OVERFLOW = 'Maximum call stack size exceeded'
+/** Temporal reports a missing field of its input as a `TypeError`, with this prefix. */
+const INVALID_TEMPORAL_INPUT = 'Temporal error: '
 const constructed = new WeakSet<object>()
 
 /** Records an error that the engine did not raise in this node. */
@@ -17,6 +19,7 @@ export function markConstructed<T extends object>(error: T): T {
 export function isProgrammingError(error: unknown): error is Error {
   if (!(error instanceof Error) || constructed.has(error)) return false
   if (error instanceof RangeError) return error.message === STACK_OVERFLOW
+  if (error.message.startsWith(INVALID_TEMPORAL_INPUT)) return false
   return DEFECT_CLASSES.some(({ prototype }) => Object.getPrototypeOf(error) === prototype)
 }
 

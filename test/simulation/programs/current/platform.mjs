@@ -168,6 +168,11 @@ const web = {
     const [alone, { list }] = [structuredClone(error), structuredClone({ list: [error] })]
     return [alone, list[0]].map((copy) => [copy.name, copy.message, copy instanceof DOMException])
   },
+  clonedQuota() {
+    const { name, quota, requested } = structuredClone(new QuotaExceededError('full', { quota: 1 }))
+    return [name, quota, requested]
+  },
+  optionsOfUuid: () => outcomeOf(() => crypto.randomUUIDv7(1).length),
   uncloneable() {
     const values = [
       Temporal.Duration.from('P1D'),

@@ -7,14 +7,21 @@ import { cloneable } from './variables.js'
 const UNCLONEABLE =
   /^(Headers|Request|Response|URL(Pattern|SearchParams)?|WeakRef|(Readable|Transform|Writable)Stream)$/
 
+function copyOfException(original: object, tag: string): object | undefined {
+  if (tag === 'DOMException') return createDomException((original as Error).message, (original as Error).name)
+  if (tag !== 'QuotaExceededError') return undefined
+  const { message, quota, requested } = original as Error & Record<'quota' | 'requested', number | null>
+  const { QuotaExceededError } = require('node:internal/per_context/domexception')
+  return new QuotaExceededError(message, { quota: quota ?? undefined, requested: requested ?? undefined })
+}
+
 /** Returns `copy`, with a proper copy in each place where `original` has an instance of such a class. */
 function repair(original: unknown, copy: unknown, repaired: Map<unknown, unknown>): unknown {
   if (typeof original !== 'object' || original === null || ArrayBuffer.isView(original)) return copy
   if (repaired.has(original)) return repaired.get(original)
   const tag = String(Reflect.get(original, Symbol.toStringTag))
   if (UNCLONEABLE.test(tag)) throw createDomException('Cannot clone object of unsupported type.', 'DataCloneError')
-  const { message, name } = tag === 'DOMException' ? (original as Error) : {}
-  repaired.set(original, name === undefined ? copy : createDomException(message!, name))
+  repaired.set(original, copyOfException(original, tag) ?? copy)
   if (original instanceof Map || original instanceof Set) {
     const collection = copy as typeof original
     const entries = repair([...original], [...collection], repaired) as [unknown, unknown][]
