@@ -92,8 +92,11 @@ describe('a variant whose suite is declared before that of the repaired design',
 })
 
 describe('a search that hits its limit', () => {
-  /** The store counts ticks without end. The base passes 5 after as many steps, and the design stops there if `limit` is 5. */
-  function counting(limit: number): Suite {
+  /**
+   * The store counts ticks without end. The base passes 5 after as many steps, and the design stops there if `limit` is 5.
+   * A design that `isWide` has two outcomes of each tick, which multiplies its states.
+   */
+  function counting(limit: number, isWide = false): Suite {
     const tick = (max: number) => (state: ToyState) =>
       toyWords.next(
         state.merge({ count: Math.min(state.count + 1, max), kept: `${state.kept}.` }),
@@ -106,7 +109,9 @@ describe('a search that hits its limit', () => {
         refuted: { only: 'it counts on' },
       }),
     ])
-    const design = toyWords.variant(counter, 'capped', { node: { timeout: { tick: tick(limit) } } })
+    const branch = (state: ToyState) =>
+      toyWords.choose({ plain: tick(limit)(state), marked: tick(limit)(state.set('kept', `${state.kept}!`)) })
+    const design = toyWords.variant(counter, 'capped', { node: { timeout: { tick: isWide ? branch : tick(limit) } } })
     return suite(design, properties as never, REPAIRED)
   }
   const searched = (limit: number, limits: object) =>
@@ -121,6 +126,13 @@ describe('a search that hits its limit', () => {
         ])
     },
   )
+
+  test('passes no repair whose added states keep the search shallower than the violation of the base', async () => {
+    const { properties } = await exhaust(counting(50, true), { config: 'only', states: 10, workers: 1 })
+    expect(properties).toMatchObject([
+      { verdict: 'unknown', reason: expect.stringContaining('the repair is untested') },
+    ])
+  })
 
   test.each([{ states: 10 }, { depth: 6 }])('judges the repair once it would: %j', async (limits) => {
     expect(await searched(5, limits)).toMatchObject({ verdict: 'valid', complete: false })

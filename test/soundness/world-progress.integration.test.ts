@@ -71,3 +71,10 @@ test.each([
     `Unknown: ${reason}.`,
   ])
 })
+
+test('the worlds before an unfinished one are still reported', async () => {
+  const { outcomes } = await check(10, {
+    onAnswer: (job) => (job.type === 'world' && job.request.index === 2 ? { unfinished: TOO_SLOW } : undefined),
+  })
+  expect(outcomes).toMatchObject([{ verdict: 'valid', worlds: { generated: 2 } }, { verdict: 'unknown' }])
+})

@@ -17,7 +17,7 @@ interface Design {
   readonly fanOut?: number
   readonly attempts?: number
   /** What it does once it has no attempts left. */
-  readonly ending?: (replicas: number) => 'failed' | 'done' | 'spins'
+  readonly ending?: (replicas: number) => 'failed' | 'done' | 'spins' | 'silent'
   readonly hasTimer?: boolean
   /** Whether its requests may be lost, or only delayed. */
   readonly isLossy?: boolean
@@ -87,6 +87,9 @@ export const spins = suite(upload({ attempts: 6, ending: () => 'spins' }), [ends
 const lies = upload({ attempts: 6, ending: (replicas) => (replicas > 1 ? 'done' : 'failed') })
 export const liesToTwo = suite(lies, [isHonest()])
 export const liesToTwoButHasOne = suite(lies, [isHonest()], { worlds: { replicas: 1 } })
+
+const fallsSilent = upload({ attempts: 6, ending: (replicas) => (replicas > 1 ? 'silent' : 'failed') })
+export const silentWithTwo = suite(fallsSilent, [ends()])
 
 export const skipsFourth = suite(upload({ fanOut: 3 }), [succeeds()])
 export const skipsFourthEventually = suite(upload({ fanOut: 3 }), [stored()])

@@ -32,6 +32,14 @@ test('a design that spins after its last attempt is unknown', async () => {
   expect(code).toBe(2)
 })
 
+test('a finally is judged with far bounds and one more node together', async () => {
+  const { code, stdout } = await check('silentWithTwo')
+  expect(oneLine(stdout)).toContain(
+    "violates 'it succeeds or fails' when the bounds of usual are raised. It was found with 2 replicas and 6 timeouts.",
+  )
+  expect(code).toBe(1)
+})
+
 test.each(['assumesBound', 'liesToTwoButHasOne', 'reachesAll'])('%s passes', async (name) => {
   expect((await check(name)).code).toBe(0)
 })
