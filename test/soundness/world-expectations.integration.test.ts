@@ -127,7 +127,7 @@ const CASES: readonly Case[] = [
     cause: 'leader10 loses a tie',
     property: 'causal',
     config: { leaders: 10, clients: writesAfterRead('leader10') },
-    without: { clients: writesAfterRead('leader9') },
+    without: { clients: writesAfterRead('leader2') },
   },
   {
     model: 'multi-leader',
