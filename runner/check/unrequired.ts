@@ -7,7 +7,8 @@
  */
 import { isInheritedProperty, isPass, type Unexercised } from '../../explore/verdicts/unexercised/index.js'
 import { isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
-import { propertiesFor } from '../../properties/index.js'
+import { propertiesFor, type Suite } from '../../properties/index.js'
+import { isListedByBase } from '../../properties/kinds/origin/index.js'
 import { propertyTitle } from '../../traces/index.js'
 import { configName } from '../loading/targets.js'
 import type { CheckedProperty } from './result.js'
@@ -22,8 +23,11 @@ export function isUnrequired(assessment: TargetAssessment, property: CheckedProp
   // These may well require it: a run that never ends, one that a bound has cut while it waited, and a later time.
   const isUnjudged = isQuiescenceProperty(property) || searched?.cut?.isWaiting || search?.requested.deadlines?.length
   // Where nothing happens at all, every property is vacuous.
-  return isVacuous && !isUnjudged && properties.some(isPass) && isInheritedProperty(target.suite, property.name)
+  return isVacuous && !isUnjudged && properties.some(isPass) && isFromBase(target.suite, property.name)
 }
+
+const isFromBase = (suite: Suite, name: string): boolean =>
+  isInheritedProperty(suite, name) || suite.properties.some((each) => each.name === name && isListedByBase(suite, each))
 
 const hasTested = ({ properties }: TargetOutcome, name: string): boolean =>
   properties.some((each) => each.name === name && each.verdict !== 'unknown')

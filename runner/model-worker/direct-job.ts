@@ -2,9 +2,8 @@
 import { compareDirectRunsAndCopies, type DirectReport, type ModelCopy } from '../../explore/direct/index.js'
 import { PHASE_BUDGETS } from '../check/budgets.js'
 import { type ProtocolReference, protocolIn } from '../loading/find-protocol.js'
-import { freshCopyOf } from '../loading/fresh-copy.js'
+import { freshCopyOf, hasFileToCopy } from '../loading/fresh-copy.js'
 import { loadWireTarget, type WireTarget } from '../loading/wire-target.js'
-import { currentEnvironment } from '../platform/environment.js'
 
 export async function answerDirectJob(target: WireTarget, steps: number): Promise<DirectReport> {
   const model = await loadWireTarget(target)
@@ -13,10 +12,8 @@ export async function answerDirectJob(target: WireTarget, steps: number): Promis
 }
 
 async function loadCopy(reference: ProtocolReference): Promise<ModelCopy | undefined> {
-  // The file of a suite that was passed as an object may be the very program or test that makes this check.
   // A trial of advice needs no copy, because the check that it belongs to has compared one.
-  if (reference.assuming !== undefined) return undefined
-  if (reference.file === null || currentEnvironment().inMemory?.file === reference.file) return undefined
+  if (reference.assuming !== undefined || !hasFileToCopy(reference)) return undefined
   try {
     const suite = await freshCopyOf(reference)
     return (

@@ -90,7 +90,7 @@ describe('a property', () => {
       property: 'at most once',
       flags: ['--verbose'],
     })
-    expect(reports[1]).toContain("acceptedAnomalies: { 'at most once': 'your reason' }")
+    expect(reports[1]).toMatch(/acceptedAnomalies: \{ 'at most once': \{ \S+: 'your reason' \} \}/)
   })
 
   test('that is renamed and weakened does not make its planted bug look harmless', LONG, async () => {

@@ -115,7 +115,7 @@ describe('a route of a plain handler', () => {
     [{ 'POST /v1/buy': 200, 'POST /v2/buy': 404 }, /^unknown: route POST \/v2\/buy/],
     [
       { 'GET /order/1': 404, 'GET /order/2': 404 },
-      /^unknown: route GET \/order\/:id [^:]*: it answered "404 text"\. If/,
+      /^unknown: route GET \/order\/:id [^:]*: it answered "404 text"\. Is the real system/,
     ],
     [{ 'POST /buy?n=1': 200, 'POST /buy?n=9': 409 }, /^valid$/],
     [{ 'PUT /order/1': 201, 'PUT /order/2': 409 }, /^valid$/],

@@ -32,8 +32,7 @@ const has =
     statuses.includes(nodes.worker[0]!.status)
 const { properties } = suite(base, [
   always('the status is known', has('idle', 'busy', 'done', 'dropped')),
-  // Only a property with a condition, such as `only`, records the suite that it comes from.
-  leadsTo('a started job ends', has('busy'), has('done'), { only: ['urgent', 'routine'] }),
+  leadsTo('a started job ends', has('busy'), has('done')),
 ])
 
 /** The variant drops a routine job, unless it `isLate`. It then starts the job, and never finishes it. */

@@ -140,7 +140,8 @@ test('the pages of a generated world say what it needs, and link to their index'
   const [saved] = readdirSync(join(cwd, '.faultline')).filter((name) => name.endsWith('.json'))
   await quickly(`show .faultline/${saved} --html saved.html`, { cwd })
   const { page: again } = await opened(join(cwd, 'saved.html'))
-  for (const text of [needs, '--config', option]) expect(await again.locator('.scope').textContent()).toContain(text)
+  // Advice is given only by the check that has tried it.
+  for (const text of [needs, '--config']) expect(await again.locator('.scope').textContent()).toContain(text)
 })
 
 test('a row names the message that it overtakes, even if that never arrives', async () => {

@@ -6,10 +6,10 @@ import type { FirstSearchResult } from '../../../explore/random/first/index.js'
 import type { PathStep } from '../../../explore/random/guided/index.js'
 import { modelKind } from '../../../kernel/index.js'
 import type { Suite } from '../../../properties/index.js'
+import { hasFileToCopy } from '../../loading/fresh-copy.js'
 import { isGeneral, type Target } from '../../loading/targets.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import { reportPhase } from '../../platform/activity/index.js'
-import { currentEnvironment } from '../../platform/environment.js'
 import { logVerbose } from '../../platform/verbose.js'
 import { awaitJob, type JobRunner, SHRINK_GRACE } from '../../workers/deadline.js'
 import { mayHaveBug } from '../beyond/policy.js'
@@ -65,9 +65,7 @@ function canBeSearchedFirst(target: Target): boolean {
   const { protocol, reference } = target
   // The rollouts schedule messages, and count on handlers that are cheap to call.
   const isPureProtocol = modelKind(protocol).hasNetwork && protocol.definition.runtime === undefined
-  // A suite that was passed as an object cannot be loaded a second time.
-  const hasFile = reference.file !== null && currentEnvironment().inMemory?.file !== reference.file
-  return isPureProtocol && hasFile && mayHaveBug(target)
+  return isPureProtocol && hasFileToCopy(reference) && mayHaveBug(target)
 }
 
 /** Resolves with `undefined` if there was no search. The check then goes on as if none had been planned. */

@@ -1,5 +1,6 @@
 /** Tells a target in which a failure was found whether its workload was generated, and whether that failure counts. */
 import { generatedWorkloadsIn, ScenarioSpace } from '../../../explore/vary/index.js'
+import { hasFileToCopy } from '../../loading/fresh-copy.js'
 import type { Target } from '../../loading/targets.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import { answerTo, type JobRunner, SHRINK_GRACE } from '../../workers/deadline.js'
@@ -17,8 +18,12 @@ export async function withJudgedWorkload<Judged extends Target>(
   // A planted bug is caught by any workload.
   if (rules.mixes === 'freely' || target.caughtBy !== null)
     return { ...target, generatedWorkload: { field, standing: 'legal' } }
-  // The job runs handlers, and the direct runs must be the first to call those of the model itself.
-  const job = { type: 'workload', target: wireTarget({ ...target, copy: 'kept' }, undefined), property, pins } as const
-  const judged = await answerTo(runner, job, SHRINK_GRACE)
+  const judge = (copy?: 'kept') => {
+    const job = { type: 'workload', target: wireTarget({ ...target, copy }, undefined), property, pins } as const
+    return answerTo(runner, job, SHRINK_GRACE)
+  }
+  // The job runs handlers, and the direct runs should be the first to call those of the model itself. But some files cannot be
+  // evaluated twice. Any other error occurs in the model itself too.
+  const judged = await (hasFileToCopy(target.reference) ? judge('kept').catch(() => judge()) : judge())
   return { ...target, generatedWorkload: judged ?? { field, standing: 'mixed' } }
 }

@@ -98,7 +98,7 @@ test('only --verbose says how to give up a guarantee, and then on one line, even
   const command = ['check', file, '--config', 'g-counter', '--quick', '--bail']
   await expectBrief(command)
   const { stdout } = await quickly([...command, '--verbose'], { columns: 80 })
-  expect(stdout).toContain(`acceptedAnomalies: { "${name}": 'your reason' }`)
+  expect(stdout).toContain(`acceptedAnomalies: { "${name}": { 'g-counter': 'your reason' } }`)
 })
 
 test.for([

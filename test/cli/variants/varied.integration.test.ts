@@ -58,7 +58,7 @@ test('a finally property is judged in the base once that is quiescent', async ()
   expect(curt.replayed).toContain('is violated in the base, once that has run on to quiescence')
   const silent = await checkAndReplay('silent', 'plain', '--verbose')
   expect(silent.checked).toContain('original parcels cannot violate this property')
-  expect(silent.checked).toContain("acceptedAnomalies: { 'the depot is informed': 'your reason' }")
+  expect(silent.checked).toContain("acceptedAnomalies: { 'the depot is informed': { plain: 'your reason' } }")
 })
 
 test('a handler that does nothing is found among the steps that could follow the run', async () => {

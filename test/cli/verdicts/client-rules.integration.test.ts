@@ -73,3 +73,11 @@ test('a saved failure with a mix stays unknown, until the option rules it out', 
   expect((await faultline(command, { cwd })).code).toBe(0)
   expect(saved()).toEqual([])
 })
+
+test('a workload is judged in a file that cannot be evaluated twice', async () => {
+  const cwd = projectWith('client-rules.ts')
+  const file = join(cwd, 'client-rules.ts')
+  writeFileSync(file, `${readFileSync(file, 'utf8')}\nawait Promise.resolve()\n`)
+  expect((await quickly('check client-rules.ts/ordered --quick --workers 1', { cwd })).code).toBe(2)
+  expect((await quickly('check client-rules.ts/orderedBug --quick --workers 1', { cwd })).code).toBe(1)
+})
