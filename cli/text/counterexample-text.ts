@@ -233,8 +233,8 @@ export class CounterexamplePrinter {
     return diagram + text
   }
 
-  #reservedLines({ target, properties }: TargetFindings): number {
-    const isOpenLemma = this.#bails && properties.some(({ name, lemma }) => name === this.#drawn && lemma)
+  #reservedLines({ target, properties, counterexamples }: TargetFindings): number {
+    const isOpenLemma = this.#bails && properties.every(({ name, lemma }) => lemma || !counterexamples.has(name))
     return reservedLines(target) + Number(this.#recheck !== undefined) + (isOpenLemma ? OPEN_LEMMA_LINES : 0)
   }
 

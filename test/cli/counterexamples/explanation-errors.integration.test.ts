@@ -53,7 +53,7 @@ function violation() {
   const origin = { seed: null, run: null, steps: 0 }
   const trace = checkedTrace(new Run(system), property, judge, { modelFile: null, minimality: 'shortest', origin })
   const target = { protocol: twoPhaseCommit, suite: suite(twoPhaseCommit, [property]), properties: [property] }
-  return { trace, target: { ...target, notSampled: [], caughtBy: null } }
+  return { trace, target: { ...target, reference: { file: null }, notSampled: [], caughtBy: null } }
 }
 
 test('sentences, notes and diagrams that fail are replaced by a warning', () => {

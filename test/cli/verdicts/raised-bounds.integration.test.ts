@@ -25,7 +25,7 @@ describe('a bug beyond the declared bounds', () => {
     const { code, stdout } = await check(name, '--no-database', cwd)
     expect(code).toBe(exit)
     expect(oneLine(stdout)).toContain(`when the bounds of usual are raised. It was found with ${timeouts} timeouts.`)
-    expect(stdout).toContain('add this option to the suite: { worlds: { bounds: { timeout: 2 } } }\n')
+    expect(stdout).toContain(`add this option to the suite: { worlds: { bounds: { timeout: ${timeouts - 1} } } }\n`)
     const again = await shell(`${/^ *To check it there: (?:npx )?(.*)$/m.exec(stdout)![1]!} --workers 1`, { cwd })
     expect(again.code).toBe(exit)
   })
@@ -80,7 +80,7 @@ for (const suite of [fifth, limited, own]) testSuite(suite, { runs: 200 })`
   const { stdout, stderr } = await vitest(cwd, './bounds')
   expect(stdout).toMatch(/Tests +2 failed \| 3 passed \| 3 skipped/)
   expect(stderr).toContain('It was found with 5 timeouts.')
-  expect(stderr).toContain('add this option to the suite: { worlds: { bounds: { timeout: 2 } } }')
+  expect(stderr).toContain('add this option to the suite: { worlds: { bounds: { timeout: 4 } } }')
   expect(stderr).toContain('It was found with 5 requests.')
 })
 
@@ -142,7 +142,10 @@ describe.each(['fifth', 'fromSetting'])('the saved failure of %s', (name) => {
   }
 
   test('is replayed, also if its configuration is named', async () => {
-    const { code, stdout, left } = await checkAfter((source) => source, '--runs 1 --depth 1 --states 0 --config usual')
+    const { code, stdout, left } = await checkAfter(
+      (source) => source,
+      '--runs 1 --depth 1 --states 0 --config usual --verbose',
+    )
     expect({ code, left: left.length }).toEqual({ code: 1, left: 1 })
     expect(stdout).toContain(`${left[0]} still fails`)
   })
