@@ -156,7 +156,7 @@ test('an accepted anomaly that is limited excuses no violation in another config
   expect(await resultsWith(({ deduplicates }: Orders['config']) => deduplicates && 'the fee')).toEqual([false, true])
   // A list of names says nothing about a configuration without one.
   expect(await resultsWith({ naive: 'the fee' })).toEqual([true, null])
-  await expect(resultsWith({ niave: 'the fee' })).rejects.toThrow(/acceptedAnomalies.*naive/s)
+  await expect(resultsWith({ niave: 'the fee' })).rejects.toThrow(/\(naive\) in acceptedAnomalies/)
   await expect(resultsWith({ naive: '' })).rejects.toThrow('give a reason')
   await expect(resultsWith({})).rejects.toThrow('give a reason')
 })
