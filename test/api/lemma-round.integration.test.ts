@@ -62,7 +62,7 @@ test.each([
   [{ config: 'proved' }, 'first check all configurations. If'],
   [{ config: 'first', quick: true }, 'first check all configurations without --quick. If'],
   [{ quick: true }, 'first check without --quick. If'],
-  [{}, 'sign of a bug. If you intend it'],
+  [{}, 'in every configuration. If you intend it'],
 ])('with %j, the advice for a waiver says: %s', async (flags, advice) => {
   const summary = await summaryFor(suiteWith(true, 'c'), { ...flags, runs: 20, states: 0 })
   expect(lemmaReport(summary)).toContain(advice)

@@ -210,6 +210,7 @@ export const PROBES: Readonly<Record<string, Probes>> = {
     ...each(['forEachNode', 'forEachPair'], (name) => [
       throws('(shop, bank)', () => checked(root('always', 'p', properties(name, 'bnak', yes)))),
     ]),
+    noDeadlock: [refuses((options) => properties('noDeadlock', options))],
     isolationLattice: [
       throws('did you mean causal?', () => properties('isolationLattice', { small: ['casual'] })),
       throws('did you mean causal?', () => properties('isolationLattice', {}, ['casual'])),

@@ -31,6 +31,8 @@ const CHANGED_ANSWERS: Readonly<Record<string, Partial<Case>>> = {
     exitCodes: [2],
     pattern: 'no two operations overlapped.*no operation hangs +finally +proved',
   },
+  // The only writer has committed, so the two lists refute read uncommitted too.
+  'checkers/inputs/two-lists': { pattern: 'no level holds.*✗ read-committed' },
   // If nothing has passed, only a verbose report says what was checked.
   'inputs-effort/rounds-after-violation': { command: 'check model.ts --workers 1 --verbose' },
   // Their property holds only for one timeout, and a violation with raised bounds now counts. A bound that is given is not raised.

@@ -47,6 +47,8 @@ export class ClusterMonitor extends PropertyMonitor<AnyProperty> {
     override readonly model: ClusterRowModel,
     properties: readonly AnyProperty[],
     stopCondition: StopCondition = { past: [] },
+    /** Without a progress check, a `finally` is evaluated only in states of the search, and in no later phase of a rotation. */
+    private readonly skipsProgress = false,
   ) {
     super(model, properties, stopCondition)
     this.#vacuity = new VacuityDetector(judge.system, properties)
@@ -188,7 +190,7 @@ export class ClusterMonitor extends PropertyMonitor<AnyProperty> {
         tally.quiescentStates++
         if (judge.answer(tally.property, state) !== true) this.decide(tally, index)
         else tally.undecided ??= judge.undecidedReasonOf(tally.property)
-        needsProbe ||= isUndoneByRotation(judge, state, tally.property)
+        needsProbe ||= !this.skipsProgress && isUndoneByRotation(judge, state, tally.property)
       }
       if (needsProbe) this.resting.push(index)
       return this.canStop

@@ -129,11 +129,11 @@ export class ProtocolInstance implements ModelInstance {
     const handlers = restriction && new SymmetryCheck(system, renamings.slice(1))
     this.validator = this.#check ?? samplingValidator(verdicts, renamings.slice(1), handlers)
     this.#isRestricted = restriction !== undefined
-    this.monitor = new ClusterMonitor(this.judge, this.rows, properties, stopConditionOf(options))
+    this.#skipsProgress = options.skipsProgress ?? mayHappen !== undefined
+    this.monitor = new ClusterMonitor(this.judge, this.rows, properties, stopConditionOf(options), this.#skipsProgress)
     this.fair = fairCluster(space, this.judge)
     this.livenessProperties = properties.filter(isLiveness)
     this.progress = new ProgressChecker(this.judge)
-    this.#skipsProgress = options.skipsProgress ?? mayHappen !== undefined
   }
 
   countCalls(): number {
