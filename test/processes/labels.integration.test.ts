@@ -21,7 +21,9 @@ const store = machine({
   ...base,
   processes: ({ isChecked }) => ({
     writer,
-    reader: sequence<string>({ steps: { Open: () => ({}), Read: () => ({}), ...(isChecked ? { Check: () => ({}) } : {}) } }),
+    reader: sequence<string>({
+      steps: { Open: () => ({}), Read: () => ({}), ...(isChecked ? { Check: () => ({}) } : {}) },
+    }),
     cleaner: sequence({ for: [['cleaner', 1]], steps: { Clean: () => ({}) } }),
   }),
 })

@@ -93,9 +93,7 @@ type AssignedByGroup<Group> = Group extends unknown
     ? never
     : AssignedBy<Group[keyof Group]>
   : never
-type KeysOfOutcome<T> = T extends readonly (infer Outcome)[]
-  ? KeysOfOutcome<Outcome>
-  : WrittenKeys<T>
+type KeysOfOutcome<T> = T extends readonly (infer Outcome)[] ? KeysOfOutcome<Outcome> : WrittenKeys<T>
 
 type WrittenKeys<T> = T extends object ? (string extends keyof T ? never : keyof T) : never
 

@@ -7,7 +7,7 @@ import { trackBuiltIn, withOriginalBuiltIns } from '../built-ins.js'
 import { createRefusingStub, refuseApi } from '../refusals.js'
 import { running } from '../running.js'
 import { lazyMember } from '../stand-ins.js'
-import { BINDINGS, createProcess, type NodeExports, type Library, REPLACED_MODULES } from './surroundings.js'
+import { BINDINGS, createProcess, type Library, type NodeExports, REPLACED_MODULES } from './surroundings.js'
 
 /** The public modules that run from Node's source, and so need no stand-ins. */
 export const SOURCE_MODULES = /^(events|stream|stream\/(promises|web))$/
