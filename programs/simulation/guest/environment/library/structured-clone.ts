@@ -12,7 +12,7 @@ function copyOfException(original: object, tag: string): object | undefined {
   if (tag !== 'QuotaExceededError') return undefined
   const { message, quota, requested } = original as Error & Record<'quota' | 'requested', number | null>
   const { QuotaExceededError } = require('node:internal/per_context/domexception')
-  return new QuotaExceededError(message, { quota: quota ?? undefined, requested: requested ?? undefined })
+  return new QuotaExceededError(message, { ...(quota !== null && { quota }), ...(requested !== null && { requested }) })
 }
 
 /** Returns `copy`, with a proper copy in each place where `original` has an instance of such a class. */
