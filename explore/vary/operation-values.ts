@@ -7,7 +7,7 @@ export type Scalar = string | number
 export interface OperationValue {
   /** The `f` of its operation. Empty in a transaction that is given as a list of steps. */
   readonly kind: string
-  /** Where it stands in the operation, such as `key`, `order.id` or `value[][1]`. */
+  /** The path of the value within the operation, such as `key`, `order.id` or `value[][1]`. */
   readonly path: string
   readonly value: Scalar
 }

@@ -45,7 +45,7 @@ export interface UnfinishedProcess {
   readonly step: string
   /** Whether it may stay there forever. This is the user's code, so the caller supplies the guards and checks the result. */
   readonly mayWait: ErasedStep
-  /** Finds that code in the source. */
+  /** Returns the location of this code in the source, if it can be found. */
   locate(): SourceLocation | undefined
 }
 
