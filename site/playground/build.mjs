@@ -78,6 +78,7 @@ export async function buildPlayground(outDir) {
     'page.js': page.text,
     'page.css': style.text,
     'runner.js': worker.runner,
+    'libraries.js': worker.libraries,
     'immutable.js': worker.immutable,
     'sandbox.html': frame('Sandbox', workerRules, `<script>${sandbox.text}</script>`),
     'trace.html': viewerFrame(viewer.text, 'page'),

@@ -16,8 +16,12 @@ export interface RunRequest {
   readonly options: string
 }
 
-/** `step` comes with the port on which the viewer calls the stepper of the counterexample with this index. */
-export type ToWorker = ({ readonly type: 'run' } & RunRequest) | { readonly type: 'step'; readonly index: number }
+export type ToWorker =
+  | ({ readonly type: 'run' } & RunRequest)
+  /** Answers `needs-libraries` with the text of their script. */
+  | { readonly type: 'libraries'; readonly text: string }
+  /** Comes with the port on which the viewer calls the stepper of the counterexample with this index. */
+  | { readonly type: 'step'; readonly index: number }
 
 export interface Counterexample {
   readonly label: string
@@ -36,13 +40,14 @@ export interface Counterexample {
 
 export type FromWorker =
   | { readonly type: 'ready' }
+  | { readonly type: 'needs-libraries' }
   | { readonly type: 'progress'; readonly text: string }
   /** A part of the command line's report. */
   | { readonly type: 'output'; readonly kind: 'violation' | 'report' | 'error'; readonly text: string }
   | { readonly type: 'counterexample'; readonly counterexample: Counterexample }
   | { readonly type: 'result'; readonly status: Status; readonly headline: string }
 
-/** The texts of the scripts that make up the worker. */
+/** The texts of the scripts with which a worker starts. */
 export type WorkerScripts = Readonly<Record<'immutable' | 'runner', string>>
 
 export interface StepperCall {

@@ -322,6 +322,14 @@ test('the first load, with the runner, is under 1 MB compressed', async () => {
   expect(sizes.reduce((sum, size) => sum + size)).toBeLessThan(1_000_000)
 })
 
+test('the history checkers are loaded for a model that imports them, and a failed download is tried again', async () => {
+  const { page, site } = await open(modelWith({ top: "import { register } from 'faultline/checkers'; register" }))
+  expect(site.requests).not.toContain('/a/playground/libraries.js')
+  await page.route('**/libraries.js', (route) => route.abort(), { times: 1 })
+  expect((await press(page, 'Prove')).headline).toContain('could not be downloaded')
+  expect((await press(page, 'Prove')).status).toBe('passed')
+})
+
 test.each([
   ['light', { width: 1440, height: 900 }],
   ['dark', { width: 390, height: 844 }],

@@ -10,7 +10,10 @@ function startWorker({ immutable, runner }: WorkerScripts, port: MessagePort): v
   // Immutable is a script of its own, because the guards tell its stack frames from the model's by their file.
   const urls = JSON.stringify({ immutable: urlOf(immutable), runner: urlOf(runner) })
   const worker = new Worker(
-    urlOf(`self.SCRIPT_URLS = ${urls}; importScripts(SCRIPT_URLS.immutable, SCRIPT_URLS.runner)`),
+    urlOf(`{ const urls = ${urls}
+      importScripts(urls.immutable)
+      const onPort = ({ ports }) => import(urls.runner).then(({ start }) => start(ports[0], urls), reportError)
+      addEventListener('message', onPort, { once: true }) }`),
   )
   worker.addEventListener('error', ({ message }) => parent.postMessage({ error: message ?? 'no worker' }, '*'))
   worker.postMessage(null, [port])

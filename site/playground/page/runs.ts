@@ -51,7 +51,9 @@ export class Runs {
   start(command: Command): void {
     if (this.#run?.isOver === false) return
     this.#run?.sandbox.close()
-    const sandbox = this.#spare ?? new Sandbox()
+    // A spare whose download failed must not fail this run, since the network may be back.
+    if (this.#spare?.isLost) this.#spare.close()
+    const sandbox = this.#spare?.isLost === false ? this.#spare : new Sandbox()
     this.#spare = undefined
     const { source } = this.editor
     const file = fileNameOf(source)

@@ -6,26 +6,26 @@ const SILENT_SECONDS_MAX = 10
 
 export const OUT_OF_MEMORY = 'The browser ended the run, most likely because it ran out of memory.'
 
-async function download(file: string): Promise<string> {
+async function fetchText(file: string): Promise<string> {
   const response = await fetch(file)
   if (!response.ok) throw new Error(`${file} answered ${response.status}`)
   return response.text()
 }
 
-let scripts: Promise<WorkerScripts> | undefined
+const downloads = new Map<string, Promise<string>>()
 
-function workerScripts(): Promise<WorkerScripts> {
-  scripts ??= Promise.all([download('immutable.js'), download('runner.js')]).then(
-    ([immutable, runner]) => ({ immutable, runner }),
-    (error: unknown) => {
-      scripts = undefined
-      throw error
-    },
-  )
-  return scripts
+/** Downloads a file once, unless that fails. */
+function download(file: string): Promise<string> {
+  const text = downloads.get(file) ?? fetchText(file)
+  downloads.set(file, text)
+  text.catch(() => downloads.delete(file))
+  return text
 }
 
+const downloadFailure = (error: unknown): string => `The checker could not be downloaded: ${(error as Error).message}.`
+
 export class Sandbox {
+  isLost = false
   onMessage: (message: FromWorker) => void = () => {}
   /** Resolves with a sentence if the worker cannot start or has died. */
   readonly lost: Promise<string>
@@ -37,13 +37,17 @@ export class Sandbox {
 
   constructor() {
     this.lost = new Promise((resolve) => {
-      this.#lose = resolve
+      this.#lose = (reason) => {
+        this.isLost = true
+        resolve(reason)
+      }
     })
     const frame = Object.assign(this.#frame, { hidden: true, title: 'Runs the model', src: 'sandbox.html' })
     frame.sandbox.add('allow-scripts')
     frame.addEventListener('load', () => void this.#start(), { once: true })
     this.#channel.port1.onmessage = ({ data }: MessageEvent<FromWorker>) => {
       if (data.type === 'ready') frame.dataset.ready = ''
+      else if (data.type === 'needs-libraries') void this.#sendLibraries()
       else this.onMessage(data)
     }
     addEventListener('message', (event) => this.#receive(event), { signal: this.#closing.signal })
@@ -66,10 +70,10 @@ export class Sandbox {
 
   async #start(): Promise<void> {
     try {
-      const texts = await workerScripts()
-      this.#frame.contentWindow?.postMessage(texts, '*', [this.#channel.port2])
+      const [immutable, runner] = await Promise.all([download('immutable.js'), download('runner.js')])
+      this.#frame.contentWindow?.postMessage({ immutable, runner } satisfies WorkerScripts, '*', [this.#channel.port2])
     } catch (error) {
-      return this.#lose(`The checker could not be downloaded: ${(error as Error).message}.`)
+      return this.#lose(downloadFailure(error))
     }
     // A browser sends no event when it kills a frame's process. Counting polls raises no alarm after a suspension.
     const timer = setInterval(() => {
@@ -77,6 +81,14 @@ export class Sandbox {
       if (++this.#silentSeconds > SILENT_SECONDS_MAX) this.#lose(OUT_OF_MEMORY)
       this.#frame.contentWindow?.postMessage('ping', '*')
     }, 1_000)
+  }
+
+  async #sendLibraries(): Promise<void> {
+    try {
+      this.send({ type: 'libraries', text: await download('libraries.js') })
+    } catch (error) {
+      this.#lose(downloadFailure(error))
+    }
   }
 
   #receive({ source, data }: MessageEvent): void {

@@ -3,13 +3,7 @@ import { findUserFrame } from '../../../kernel/guards/index.js'
 import type { RunnerHost } from '../../../runner/host/index.js'
 import { probePositions } from './guard-probe.js'
 import { type Exports, evaluate, evaluateInstrumented } from './modules.js'
-import { registerScript, translateStack } from './stack-frames.js'
-
-declare const SCRIPT_URLS: Readonly<Record<'immutable' | 'runner', string>>
-
-// The guards recognise Faultline and Immutable by these paths.
-registerScript(SCRIPT_URLS.runner, '/faultline/dist/runner.js')
-registerScript(SCRIPT_URLS.immutable, '/node_modules/immutable/immutable.js')
+import { translateStack } from './stack-frames.js'
 
 /** By absolute path. */
 export const sources = new Map<string, string>()

@@ -11,8 +11,13 @@ export interface CompiledModel {
   readonly toSource: (position: Position) => Position
 }
 
-/** By the name that a model imports. */
-export type ProvidedModules = ReadonlyMap<string, { readonly url: string; readonly exports: readonly string[] }>
+export interface ProvidedModule {
+  readonly url: string
+  readonly exports: readonly string[]
+}
+
+/** Loads a module, by the name that a model imports. */
+type ProvidedModules = ReadonlyMap<string, () => Promise<ProvidedModule>>
 
 class CompileError extends Error {
   override readonly name = 'CompileError'
@@ -26,11 +31,12 @@ function positionAt(text: string, offset: number): Position {
 const nameOf = (node: Identifier | Literal): string => (node.type === 'Identifier' ? node.name : String(node.value))
 
 /** A browser would report a missing module or export without its line. */
-function importEdits({ body }: Program, { toSource }: DerivedCode, modules: ProvidedModules): Edit[] {
-  return body.flatMap((statement) => {
-    if (!('source' in statement) || !statement.source) return []
+async function importEdits({ body }: Program, { toSource }: DerivedCode, modules: ProvidedModules): Promise<Edit[]> {
+  const edits: Edit[] = []
+  for (const statement of body) {
+    if (!('source' in statement) || !statement.source) continue
     const { start, end, value } = statement.source
-    const provided = modules.get(String(value))
+    const provided = await modules.get(String(value))?.()
     if (provided === undefined)
       throw new SourceError(
         `the playground has no module '${value}'. It has ${[...modules.keys()].join(', ')}`,
@@ -46,17 +52,23 @@ function importEdits({ body }: Program, { toSource }: DerivedCode, modules: Prov
           toSource(specifier.start),
         )
     }
-    return { start, end, text: JSON.stringify(provided.url), origin: start }
-  })
+    edits.push({ start, end, text: JSON.stringify(provided.url), origin: start })
+  }
+  return edits
 }
 
 /** Throws an error that names the line of a mistake. */
-export function compile(source: string, file: string, modules: ProvidedModules, rewritesReads: boolean): CompiledModel {
+export async function compile(
+  source: string,
+  file: string,
+  modules: ProvidedModules,
+  rewritesReads: boolean,
+): Promise<CompiledModel> {
   try {
     const stripped = stripTypes(source)
     const { program } = stripped
     const reads = rewritesReads ? readPositionEdits(program, stripped.code) : []
-    const { code, toSource } = applyEdits(stripped, [...importEdits(program, stripped, modules), ...reads])
+    const { code, toSource } = applyEdits(stripped, [...(await importEdits(program, stripped, modules)), ...reads])
     const lineStarts = lineStartsOf(code)
     return {
       code: rewritesReads ? `${code}\n${KEY_FUNCTION}` : code,

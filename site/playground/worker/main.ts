@@ -14,6 +14,7 @@ import { type CommandRun, runCommand } from './commands.js'
 import { type PreparedCounterexample, prepareCounterexamples, serveStepper } from './counterexamples.js'
 import { removeBrowserGlobals } from './globals.js'
 import { probePositions } from './guard-probe.js'
+import { registerScripts, type ScriptUrls } from './scripts.js'
 
 const UNGUARDED =
   'Unknown. No violation was found, but this browser does not show where a model reads a field, so a misspelt one ' +
@@ -82,14 +83,20 @@ for (const type of ['unhandledrejection', 'error'] as const)
     const problem = messageWithLine('reason' in event ? event.reason : event.error)
     void fail(new UsageError(`nothing catches an error of the model: ${problem}`))
   })
-addEventListener(
-  'message',
-  ({ ports }) => {
-    port = ports[0]!
-    port.onmessage = ({ data, ports: [viewer] }: MessageEvent<ToWorker>) =>
-      data.type === 'run' ? run(data) : serveStepper(prepared[data.index]!.stepper(), viewer!)
-    send({ type: 'ready' })
-  },
-  { once: true },
-)
 removeBrowserGlobals()
+
+/** The sandbox calls this with the port to the page. */
+export function start(toPage: MessagePort, urls: ScriptUrls): void {
+  port = toPage
+  const libraries = Promise.withResolvers<string>()
+  registerScripts(urls, () => {
+    send({ type: 'needs-libraries' })
+    return libraries.promise
+  })
+  port.onmessage = ({ data, ports: [viewer] }: MessageEvent<ToWorker>) => {
+    if (data.type === 'run') void run(data)
+    else if (data.type === 'libraries') libraries.resolve(data.text)
+    else serveStepper(prepared[data.index]!.stepper(), viewer!)
+  }
+  send({ type: 'ready' })
+}
