@@ -13,6 +13,20 @@ test.each(SEEDS)('seed %i gives the values of fast-check, from any start', async
   expect(drawValues(lists, { seed, start: 990, count: 20 })).toEqual(expected.slice(990, 1_010))
 })
 
+test('batches give the same values in any order, also between those of another seed', () => {
+  const all = [7, 8].map((seed) => drawValues(lists, { seed, count: 60 }))
+  for (const [which, start] of [
+    [0, 10],
+    [0, 30],
+    [0, 5],
+    [0, 30],
+    [1, 40],
+    [0, 50],
+    [1, 0],
+  ] as const)
+    expect(drawValues(lists, { seed: 7 + which, start, count: 10 })).toEqual(all[which]!.slice(start, start + 10))
+})
+
 test.each(SEEDS)('seed %i fails and shrinks as in fast-check', async (seed) => {
   const fails = (list: number[]) => list.filter((each) => each > 1_000).length > 3
   const expected = await runDetails(

@@ -20,6 +20,23 @@ export interface Drawn<T> {
   shrink(fails: (value: T) => boolean): { readonly value: T; readonly shrinks: number }
 }
 
+type Generator = ReturnType<typeof xorshift128plus>
+
+/**
+ * Reaching value `n` of a seed takes `n` jumps, so a search in batches would be quadratic in its runs. The generator at the farthest start
+ * is therefore kept for the next batch. An earlier start, such as that of a run to be shrunk, leaves it there.
+ */
+let farthest: { readonly seed: number; readonly position: number; readonly generator: Generator } | undefined
+
+function generatorAt(seed: number, position: number): Generator {
+  const kept = farthest?.seed === seed ? farthest : undefined
+  const from = kept !== undefined && kept.position <= position ? kept : undefined
+  const generator = from?.generator.clone() ?? xorshift128plus(seed)
+  for (let at = from?.position ?? 0; at < position; at++) generator.jump()
+  if (position > (kept?.position ?? 0)) farthest = { seed, position, generator: generator.clone() }
+  return generator
+}
+
 /** Returns the first value that `isWanted`, and generates none after it. */
 export function findDraw<T>(
   arbitrary: fc.Arbitrary<T>,
@@ -28,8 +45,7 @@ export function findDraw<T>(
 ): Drawn<T> | undefined {
   // A property is never run here. It biases each value by its number, and keeps what shrinking needs.
   const property = fc.property<[T]>(arbitrary, () => true)
-  const generator = xorshift128plus(seed | 0)
-  for (let skipped = 0; skipped < start; skipped++) generator.jump()
+  const generator = generatorAt(seed | 0, start)
   return withDefaultSettings(() => {
     for (let index = start; index < start + count; index++) {
       generator.jump()
