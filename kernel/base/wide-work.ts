@@ -16,7 +16,7 @@ const OUTCOMES_PER_STEP = 16
 /** The number of steps that a budget is charged for this much wide work, which is counted in outcomes. */
 export const stepsOfWideWork = (outcomes: number): number => Math.floor(outcomes / OUTCOMES_PER_STEP)
 
-/** The work of drawing one outcome of an action that computed `width` for it. Nothing memoises a draw, so it is at least a step. */
+/** The work of drawing one outcome of an action that computed `width` for it. A draw may need a call, so it is at least a step. */
 export const workOfDraw = (width: number): number => Math.max(OUTCOMES_PER_STEP, width)
 
 /**

@@ -5,20 +5,21 @@
  */
 import { NARROW_OUTCOMES_MAX, TooManyOutcomes } from '../base/wide-work.js'
 import type { DrawnOutcome } from '../machine/action-results.js'
-import type { Picker } from '../machine/choose.js'
 import { Combinations } from '../machine/combinations.js'
 import type { MachineSystem } from '../machine/machine-system.js'
 import type { MachineState } from '../machine/packed-field.js'
-import { firstOption, lastOption, randomPicker } from '../machine/pickers.js'
+import { type CountedPick, firstOption, lastOption, type PositionPicker, randomPicker } from '../machine/pickers.js'
 import { ALTERNATIVES_MAX } from '../system/calls.js'
 import { hasSameWords } from './packed-states.js'
+
+export type CountedDraw = DrawnOutcome<CountedPick>
 
 /** A later guard may reject most options, so a step draws this often before it turns to another action. */
 const DRAWS_MAX = 32
 /** After this many misses, the action is likely to be disabled, and listing its outcomes may show that sooner. */
 const MISSES_BEFORE_LISTING = 6
 
-const changes = (state: MachineState, { next }: DrawnOutcome): boolean =>
+const changes = (state: MachineState, { next }: CountedDraw): boolean =>
   next !== undefined && !hasSameWords(state, next)
 
 /** Whether any outcome of an action satisfies `test`. Returns `undefined` if it has more combinations than `max`. */
@@ -43,11 +44,11 @@ export function hasOutcome(
 }
 
 /** The number of combinations, if all made the same choices as this one. If it is 1, there is no other. */
-export const combinationsLike = ({ picks }: DrawnOutcome): number =>
+export const combinationsLike = ({ picks }: CountedDraw): number =>
   picks.reduce((product, { options }) => product * options.length, 1)
 
 /** A shortcut after a draw that missed: all outcomes of a narrow action are cheap to compute, and are memoised. */
-const isSurelyDisabled = (system: MachineSystem, action: number, state: MachineState, missed: DrawnOutcome): boolean =>
+const isSurelyDisabled = (system: MachineSystem, action: number, state: MachineState, missed: CountedDraw): boolean =>
   Math.max(missed.width, combinationsLike(missed)) <= NARROW_OUTCOMES_MAX &&
   hasOutcome(system, action, state, (words) => !hasSameWords(state, words), NARROW_OUTCOMES_MAX) === false
 
@@ -56,10 +57,10 @@ export function drawChange(
   system: MachineSystem,
   action: number,
   state: MachineState,
-  pick: Picker,
-): DrawnOutcome | null | undefined {
+  pick: PositionPicker,
+): CountedDraw | null | undefined {
   for (let draws = 0; draws < DRAWS_MAX; draws++) {
-    const draw = system.draw(action, state, pick)
+    const draw = system.drawByPosition(action, state, pick)
     if (draw === undefined || changes(state, draw)) return draw
     if (
       combinationsLike(draw) === 1 ||
@@ -81,7 +82,7 @@ export interface Enabledness {
 }
 
 export function enablednessOf(system: MachineSystem, action: number, state: MachineState): Enabledness | undefined {
-  const first = system.draw(action, state, firstOption)
+  const first = system.drawByPosition(action, state, firstOption)
   if (first === undefined) return undefined
   const isEnabled =
     changes(state, first) ||
@@ -103,9 +104,9 @@ export function canChange(system: MachineSystem, action: number, state: MachineS
 
 export interface OutcomeSample {
   /** One draw for each distinct next state, which may be the state itself. */
-  readonly draws: readonly DrawnOutcome[]
+  readonly draws: readonly CountedDraw[]
   /** The draws that leave the constraint. */
-  readonly exits: readonly DrawnOutcome[]
+  readonly exits: readonly CountedDraw[]
   readonly isComplete: boolean
 }
 
@@ -116,10 +117,10 @@ export function sampleOutcomes(
   state: MachineState,
   size: number,
 ): OutcomeSample | undefined {
-  const found = new Map<string, DrawnOutcome>()
-  const exits: DrawnOutcome[] = []
-  const add = (pick: Picker): boolean => {
-    const draw = system.draw(action, state, pick)
+  const found = new Map<string, CountedDraw>()
+  const exits: CountedDraw[] = []
+  const add = (pick: PositionPicker): boolean => {
+    const draw = system.drawByPosition(action, state, pick)
     if (draw?.next !== undefined && !found.has(draw.next.join())) found.set(draw.next.join(), draw)
     if (draw?.exit !== undefined) exits.push(draw)
     return draw !== undefined
@@ -145,10 +146,10 @@ export function drawLeadingTo(
   action: number,
   state: MachineState,
   next: MachineState,
-): DrawnOutcome | undefined {
+): CountedDraw | undefined {
   const combinations = new Combinations()
   do {
-    const draw = system.draw(action, state, combinations.pick)
+    const draw = system.drawByPosition(action, state, combinations.pick)
     if (draw === undefined || (draw.next !== undefined && hasSameWords(next, draw.next))) return draw
   } while (combinations.advance())
   return undefined

@@ -6,8 +6,8 @@ import { TooManyOutcomes } from '../base/wide-work.js'
 import type { DrawnOutcome } from '../machine/action-results.js'
 import type { MachineSystem } from '../machine/machine-system.js'
 import type { MachineState } from '../machine/packed-field.js'
-import { type StoredChoice, storedChoiceOf, valuePicker } from '../machine/pickers.js'
-import { sampleOutcomes } from './drawn-actions.js'
+import { positionPicker, type StoredChoice, storedChoiceOf, valuePicker } from '../machine/pickers.js'
+import { type CountedDraw, sampleOutcomes } from './drawn-actions.js'
 
 export interface ConstraintExit {
   /** An index into the machine's actions. Absent for an initial state. */
@@ -38,7 +38,7 @@ export function sampleExits(system: MachineSystem, state: MachineState | null): 
   if (state === null) return initialExits(system)
   return system.actions.flatMap((_, action) => {
     const sample = sampleOutcomes(system, action, state, SAMPLE_SIZE)
-    return sample?.exits.map((draw) => drawnExit(action, draw)) ?? listedExits(system, action, state)
+    return sample?.exits.map((draw) => sampledExit(system, action, state, draw)) ?? listedExits(system, action, state)
   })
 }
 
@@ -75,6 +75,10 @@ function listedExits(system: MachineSystem, action: number, state: MachineState)
   system.successorsBy(action, state, ignore, undefined, add)
   return exits
 }
+
+/** A sample does not know the values of the options, so the action is called for them. */
+const sampledExit = (system: MachineSystem, action: number, state: MachineState, { picks }: CountedDraw) =>
+  drawnExit(action, system.draw(action, state, positionPicker(picks))!)
 
 const drawnExit = (action: number, { exit, picks }: DrawnOutcome): ConstraintExit => ({
   action,

@@ -6,6 +6,7 @@
  *
  * In a given state, an action is *drawn* if it chooses or returns a wide list, and otherwise *listed*. Random runs compute only one
  * outcome of a drawn action. The two kinds have separate trees, so that what a run does never depends on what is memoised.
+ * Single outcomes are memoised too (see `draw-trees.ts`).
  */
 import { ModelError } from '../base/errors.js'
 import { canonicalText } from '../base/json.js'
@@ -18,11 +19,19 @@ import type { ActionInstance } from './actions.js'
 import { type Picker, withPicker } from './choose.js'
 import { Combinations } from './combinations.js'
 import { atEntry } from './definition-errors.js'
+import { type DrawEnd, type DrawnCall, DrawTrees } from './draw-trees.js'
 import { type AnswerWithReads, type GuardedCalls, impurityError, isPurityCheckDue } from './guarded-calls.js'
 import type { AnyMachine } from './machine.js'
 import { type ActionOutcomes, applyWrites, OUTCOMES_MAX } from './outcomes.js'
 import type { MachineState } from './packed-field.js'
-import { type OfferedPick, positionPicker, type StoredChoice, storedChoiceOf } from './pickers.js'
+import {
+  type CountedPick,
+  type OfferedPick,
+  type PositionPicker,
+  positionPicker,
+  type StoredChoice,
+  storedChoiceOf,
+} from './pickers.js'
 import { refuseMoves } from './processes/position.js'
 import { leafOf, ReadTrees, UNANSWERED } from './read-trees.js'
 
@@ -30,12 +39,12 @@ import { leafOf, ReadTrees, UNANSWERED } from './read-trees.js'
 declare const FAULTLINE_PAGE: true | undefined
 
 /** One combination of the choices of a drawn action. */
-export interface DrawnOutcome {
+export interface DrawnOutcome<Taken extends CountedPick = OfferedPick> {
   /** `undefined` if the action is disabled for these picks. It may equal the state before. */
   readonly next: MachineState | undefined
   /** Set in place of `next` if that state is outside the constraint. */
   readonly exit?: MachineState
-  readonly picks: readonly OfferedPick[]
+  readonly picks: readonly Taken[]
   /** The number of outcomes that the user's code computed for it. */
   readonly width: number
 }
@@ -56,6 +65,7 @@ export class ActionResults {
   wideWorkLeft = Infinity
   readonly #listed = new ReadTrees()
   readonly #drawn = new ReadTrees()
+  readonly #draws: DrawTrees
   readonly #callsOf: number[]
   #listener: ActionListener | undefined
   #wideLists: { readonly action: number; readonly state: MachineState; readonly list: readonly unknown[] }[] = []
@@ -67,6 +77,7 @@ export class ActionResults {
     private readonly outcomes: ActionOutcomes,
   ) {
     this.#callsOf = actions.map(() => 0)
+    this.#draws = new DrawTrees(actions.length)
     for (const _ of actions) for (const trees of [this.#listed, this.#drawn]) trees.addTree()
   }
 
@@ -102,24 +113,45 @@ export class ActionResults {
     return this.#listed.find(action, state) !== UNANSWERED
   }
 
-  /** Computes the outcome that `pick` selects. Returns `undefined` if the action is listed. */
+  /** Calls the action for the outcome that `pick` selects. Returns `undefined` if the action is listed. */
   draw(action: number, state: MachineState, pick: Picker): DrawnOutcome | undefined {
-    if (this.isKnownListed(action, state)) return undefined
-    const answers: number[] = []
+    const call = this.isKnownListed(action, state) ? undefined : this.#callForDraw(action, state, pick, [])
+    return call && drawnOutcome(state, call, call.picks)
+  }
+
+  /** Like `draw`, but memoised, so the options themselves remain unknown. `pick` is asked the same in either case. */
+  drawByPosition(action: number, state: MachineState, pick: PositionPicker): DrawnOutcome<CountedPick> | undefined {
+    this.#followListener()
+    const picks: CountedPick[] = []
+    const known = this.#draws.follow(action, state, pick, picks)
+    if (known !== undefined) return drawnOutcome(state, known, picks)
+    if (picks.length === 0 && this.isKnownListed(action, state)) return undefined
+    const answers = picks.map(({ index }) => index)
+    const call = this.#callForDraw(action, state, pick, answers)
+    if (call === undefined) return undefined
+    if (!this.#draws.learn(action, state, call)) throw impurityError(this.actions[action]!.place)
+    return drawnOutcome(state, call, call.picks)
+  }
+
+  /** `answers` has those that `pick` has already given. If the action turns out to be listed, it is learnt as such. */
+  #callForDraw(action: number, state: MachineState, pick: Picker, answers: number[]): DrawnCall | undefined {
+    const { view } = this.calls
+    const readBefore: number[] = []
     let picks: readonly OfferedPick[] = []
     const { outcomes, isDrawn, width } = this.#call(action, state, true, (call) => {
       let asked = 0
       // The purity check gets the answers of the first call.
       const remembering: Picker = (label, options) => {
         answers[asked] ??= pick(label, options)
+        readBefore[asked] = view.read.length
         return Math.min(answers[asked++]!, options.length - 1)
       }
       picks = call.picks
       return pickedOutcome(this.#keepingWideList(action, state, call), remembering)
     })
     if (isDrawn) for (const writes of outcomes) this.outcomes.noteDrawn(writes)
-    if (isDrawn) return { next: outcomes[0] && applyWrites(state, outcomes[0]), picks, width }
-    this.#learn(this.#listed, action, state, { answer: this.outcomes.idOf(outcomes), read: this.calls.view.read })
+    if (isDrawn) return { writes: outcomes[0], picks, width, read: view.read, readBefore }
+    this.#learn(this.#listed, action, state, { answer: this.outcomes.idOf(outcomes), read: view.read })
     return undefined
   }
 
@@ -195,9 +227,16 @@ export class ActionResults {
     if (this.#listener?.model !== this.machine.name) return
     this.#listed.clear()
     this.#drawn.clear()
+    this.#draws.clear()
     this.#wideLists = []
   }
 }
+
+const drawnOutcome = <Taken extends CountedPick>(
+  state: MachineState,
+  { writes, width }: DrawEnd,
+  picks: readonly Taken[],
+): DrawnOutcome<Taken> => ({ next: writes && applyWrites(state, writes), picks, width })
 
 function repeatOf({ width }: CallResult, isDraw: boolean, picks: readonly OfferedPick[]): Repeat | undefined {
   if (isDraw) return width > NARROW_OUTCOMES_MAX ? undefined : (call) => withPicker(positionPicker(picks), call)

@@ -2,7 +2,7 @@
 import { TooManyOutcomes, TooWideForAnySearch } from '../base/wide-work.js'
 import type { Picker } from './choose.js'
 import { OUTCOMES_MAX } from './outcomes.js'
-import { uniformPicker } from './pickers.js'
+import { type PositionPicker, uniformPicker } from './pickers.js'
 
 const withCommas = (count: number): string => count.toLocaleString('en-US')
 
@@ -20,7 +20,7 @@ export class Combinations {
   passed = 0
 
   /** Answers the choices of the current combination. */
-  readonly pick: Picker = (label, { length }) => {
+  readonly pick: PositionPicker = (label, { length }) => {
     this.#path[this.#depth] ??= { label, length, index: 0 }
     // Only an impure action offers fewer options than it did before. The purity check reports that.
     return Math.min(this.#path[this.#depth++]!.index, length - 1)

@@ -10,6 +10,14 @@ export interface PickedIndex {
   readonly index: number
 }
 
+/** A pick together with the number of options. */
+export interface CountedPick extends PickedIndex {
+  readonly options: { readonly length: number }
+}
+
+/** A picker that needs only the number of options, and always takes one. It can answer a choice without a call of the action. */
+export type PositionPicker = (label: string, options: CountedPick['options']) => number
+
 /** A pick together with what was offered. */
 export interface OfferedPick extends PickedIndex {
   readonly options: Options
@@ -23,8 +31,8 @@ export interface StoredChoice {
   readonly repeat?: number
 }
 
-export const firstOption: Picker = () => 0
-export const lastOption: Picker = (_, { length }) => length - 1
+export const firstOption: PositionPicker = () => 0
+export const lastOption: PositionPicker = (_, { length }) => length - 1
 
 /** Among many options, one draw in this many takes the first, and one the last, because bugs gather at boundaries. */
 const BOUNDARY_ODDS = 16
@@ -46,13 +54,13 @@ function mix(word: number): number {
   return (twice ^ (twice >>> 16)) >>> 0
 }
 
-export function uniformPicker(seed: number): Picker {
+export function uniformPicker(seed: number): PositionPicker {
   const fraction = fractionsOf(seed)
   return (_, { length }) => Math.floor(fraction() * length)
 }
 
 /** The picker of random runs. It is uniform, except that it favours both ends of a wide choice. */
-export function randomPicker(seed: number): Picker {
+export function randomPicker(seed: number): PositionPicker {
   const fraction = fractionsOf(seed)
   return (_, { length }) => {
     const boundary = length > NARROW_OUTCOMES_MAX ? Math.floor(fraction() * BOUNDARY_ODDS) : -1
@@ -70,7 +78,7 @@ function queuesOf<T extends { readonly label: string }>(answers: readonly T[]): 
 }
 
 /** Repeats these picks. A choice that they do not answer takes its first option. */
-export function positionPicker(picks: readonly PickedIndex[]): Picker {
+export function positionPicker(picks: readonly PickedIndex[]): PositionPicker {
   const next = queuesOf(picks)
   return (label, { length }) => Math.min(next(label)?.index ?? 0, length - 1)
 }
