@@ -1,5 +1,5 @@
 /** Typed access to the properties of shipped protocols, for use in a user's own suite. */
-import { unknownNameError, type ViewOf } from '../kernel/index.js'
+import { ModelError, unknownNameError, type ViewOf } from '../kernel/index.js'
 import type { AnyProperty, Property } from './kinds/property-types.js'
 import { suitesAround } from './shipped-suites.js'
 
@@ -15,6 +15,11 @@ export function propertiesOf<P extends { readonly name: string }>(
   protocol: P,
   ...names: readonly string[]
 ): Property<ViewOf<P>>[] {
+  if (typeof protocol?.name !== 'string')
+    throw new ModelError(
+      'propertiesOf',
+      "expected a shipped protocol; the properties of a suite are in its field 'properties'",
+    )
   const suites = suitesAround(protocol.name)
   const shipped = suites.find((suite) => suite.protocol.name === protocol.name)
   if (shipped === undefined) {

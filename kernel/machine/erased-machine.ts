@@ -43,6 +43,10 @@ export interface UnfinishedProcess {
   readonly name: string
   /** The step that it takes next, such as `Poll`, or `Backfill.2.Copy` in a block. */
   readonly step: string
+  /** The outermost label of that step, which is what `mayWait` names. */
+  readonly label: string
+  /** The first label of its sequence, if that has no `mayWait`. */
+  readonly defaultWait: string | undefined
   /** Whether it may stay there forever. This is the user's code, so the caller supplies the guards and checks the result. */
   readonly mayWait: ErasedStep
   /** Returns the location of this code in the source, if it can be found. */

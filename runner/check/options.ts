@@ -145,6 +145,8 @@ export interface CheckFlags extends FlagsOf<typeof CHECK_OPTIONS> {
   readonly testsEachProperty?: boolean
   /** Leave out generated worlds and raised bounds, because other tests of the suite have them. */
   readonly skipsWorlds?: boolean
+  /** Set by a caller that has no `--verbose`, and prints the full report. */
+  readonly verbose?: boolean
   /** The only output is the text report, so a counterexample that it leaves out is not needed. */
   readonly isTextOnly?: boolean
   /** The files that folders and patterns among the targets were expanded to. */

@@ -3,12 +3,14 @@
  * the work of each group. It also rejects mistakes in the arguments, so that they are reported before any search
  * starts.
  */
+
 import { expectApplicableFaults } from '../loading/fault-budgets.js'
 import { withTimeOfRun } from '../loading/leaping-target.js'
 import { resolveProject } from '../loading/project-groups.js'
 import type { CheckFileOutput } from '../loading/project-result.js'
 import { allTargets, resolveTargetGroups, type Target, type TargetGroup } from '../loading/targets.js'
 import { UsageError } from '../platform/errors.js'
+import { isVerbose } from '../platform/verbose.js'
 import { type GroupPlans, groupPlans, largestPlan } from './group-plans.js'
 import type { CheckFlags, ShardFindings } from './options.js'
 import { planDigest } from './plan-digest.js'
@@ -27,6 +29,7 @@ export interface CheckPlan {
   readonly checkFiles?: readonly CheckFileOutput[] | undefined
   /** No target was named, so the whole catalogue is checked. */
   readonly isOverview: boolean
+  readonly isVerbose?: boolean
   /** Whether saved failures are replayed first. */
   readonly usesDatabase: boolean
   /** See `CheckFlags`. */
@@ -78,6 +81,7 @@ export async function checkPlan(words: readonly string[], flags: CheckFlags): Pr
     isOverview,
     usesDatabase,
     isTextOnly: flags.isTextOnly,
+    isVerbose: flags.verbose ?? isVerbose(),
     worlds: isOverview ? undefined : worldsPlan(flags, prepared),
     shardFindings: merged?.findings,
   }

@@ -126,6 +126,7 @@ export class ScheduledTarget {
       storesWitnesses: usesDatabase && !this.#plan.goal.drawsExpected && !isOverview && !shardFindings,
       // The advice for a world comes from a trial of all worlds.
       checkAssuming: checkPlan.isOneWorld ? undefined : configurationTrial(session, target, ownPlan),
+      isVerbose: checkPlan.isVerbose,
       onBatch: progress.addBatch,
       onGuided: progress.guidedListener(),
       onViolations: session.reportsEarly ? (found) => this.queue.add(found) : undefined,

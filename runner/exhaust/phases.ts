@@ -2,6 +2,7 @@
  * The phases of `exhaust`. Apart from the search itself they are those of `check`, and add to the same kind of ledger. So
  * both commands treat a script, a deadline, a failed assertion, a doubt and an inherited violation alike.
  */
+
 import { requestedSearchOf } from '../../explore/bounded/index.js'
 import type { SearchReport } from '../../explore/exhaustive/index.js'
 import { DEPTH_DEFAULT, PROOF_STATES, schedulerDefault } from '../../explore/index.js'
@@ -25,6 +26,7 @@ import { separateLiveness } from '../check/target-outcome.js'
 import { unsupportedBy } from '../check/unsupported.js'
 import { searchErrorOf } from '../counterexamples/assertions.js'
 import { hasOnlyScripts } from '../loading/targets.js'
+import { isVerbose } from '../platform/verbose.js'
 import { withdrawUnprovedPasses } from '../proofs/index.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
@@ -53,7 +55,16 @@ export async function exhaustTarget(
   const omitted = [...notInCheckpoint, ...leftToCheck]
   const limits = limitsOf(plan)
   const checkAssuming = configurationTrial({ pool, stop }, separateLiveness(target), limits)
-  const inputs = { pool, stop, target, omitted, checkAssuming, plan: limits, passBasis: 'searched' } as const
+  const inputs = {
+    pool,
+    stop,
+    target,
+    omitted,
+    checkAssuming,
+    isVerbose: isVerbose(),
+    plan: limits,
+    passBasis: 'searched',
+  } as const
   for (let state = new CheckState(inputs); ;) {
     // There are no rounds, so no phase may leave work for a later one.
     state.isClosing = true

@@ -5,8 +5,9 @@
 import { isDeepEqual } from '../../explore/vary/index.js'
 import type { AnyProtocol } from '../../kernel/index.js'
 import { withDurableSends, withMaxDelay, withOptions } from '../../kernel/protocol/assumed/index.js'
-import type { Suite } from '../../properties/index.js'
-import { adaptProperty, ofMachine } from '../../properties/internal.js'
+import type { AnyProperty, Suite } from '../../properties/index.js'
+import { adaptProperty, ofMachine, withAcceptedAnomaly } from '../../properties/internal.js'
+import { type AllowedWaits, isDeadlockProperty, noDeadlockAllowing } from '../../properties/kinds/deadlock/index.js'
 import { withProtocol } from '../../properties/kinds/origin/index.js'
 import type { WorldLimits } from '../../properties/kinds/world-limits/index.js'
 
@@ -28,6 +29,10 @@ export interface Statements {
   readonly fairness?: { readonly property: string; readonly weak: readonly string[] }
   /** A simulation's `programmingErrors: false`. */
   readonly allowsProgrammingErrors?: true
+  /** Edits of `mayWait`. */
+  readonly waits?: readonly AllowedWaits[]
+  /** A property that is added to `acceptedAnomalies`. */
+  readonly accepted?: string
 }
 
 /** Whether some named configuration has all of these values together. One with higher budgets has the lower ones too. */
@@ -60,6 +65,18 @@ function protocolAssuming(original: AnyProtocol, statements: Statements): AnyPro
   })
 }
 
+/** Returns `undefined` unless the statements change this property of a machine. */
+function propertyAssuming(
+  { definition }: AnyProtocol,
+  property: AnyProperty,
+  { fairness, waits }: Statements,
+): AnyProperty | undefined {
+  const changed = (changes: object): AnyProperty =>
+    adaptProperty(definition.machine!, { ...ofMachine(property), ...changes })
+  if (property.name === fairness?.property) return changed({ fairness: { weak: fairness.weak } })
+  return waits !== undefined && isDeadlockProperty(property) ? changed({ holds: noDeadlockAllowing(waits) }) : undefined
+}
+
 const derivedSuites = new WeakMap<Suite, Map<string, Suite>>()
 
 /** Equal statements give the same suite, so that the jobs of one trial share their caches. */
@@ -71,15 +88,11 @@ export function suiteAssuming(suite: Suite, statements: Statements | undefined):
     const derived = protocol === suite.protocol ? suite : withProtocol(suite, protocol)
     // The built-in properties of real code read the program of the protocol that made them.
     const builtIn = (protocol.definition.runtime?.properties ?? []) as Suite['properties']
-    const { limits, fairness } = statements
-    const properties = derived.properties.map((each) =>
-      each.name === fairness?.property
-        ? adaptProperty(protocol.definition.machine!, {
-            ...ofMachine(each),
-            fairness: { weak: fairness.weak },
-          } as never)
-        : (builtIn.find(({ name }) => name === each.name) ?? each),
+    const { limits, accepted } = statements
+    const properties = derived.properties.map(
+      (each) => propertyAssuming(protocol, each, statements) ?? builtIn.find(({ name }) => name === each.name) ?? each,
     )
-    return { ...derived, properties, ...(limits && { worlds: withLimits(suite.worlds || {}, limits) }) }
+    const stated = { ...derived, properties, ...(limits && { worlds: withLimits(suite.worlds || {}, limits) }) }
+    return accepted === undefined ? stated : withAcceptedAnomaly(stated, accepted)
   })
 }

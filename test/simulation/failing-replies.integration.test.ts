@@ -3,6 +3,7 @@ import { symlinkSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
+import { always } from '../../index.js'
 import type { AnyProtocol } from '../../kernel/index.js'
 import { simulation } from '../../programs/simulation/index.js'
 import { suite } from '../../properties/index.js'
@@ -67,6 +68,19 @@ describe('an operation beside a healthy one', () => {
     expect(await verdictWith(() => ['buy'])).toBe('valid')
     expect(await verdictWith(['ping'])).toMatch(/^unknown: .*expectedFailures: \['ping', 'buy'\]/)
     expect(() => verdictWith('buy')).toThrow('expected checks.expectedFailures to be a list of names')
+  })
+
+  test('is not advised as an expected failure beside a violation, which would survive that', async () => {
+    const properties = [
+      always<{ history: unknown[] }>('no reply', ({ history }) => history.length < 6),
+      always('sound', () => true),
+    ]
+    const options = { workers: 1, database: false, runs: 20, states: 1_000 }
+    const { targets } = await check(suite(simulate('throw 1') as never, properties as never), options)
+    const messages = targets[0]!.unexercised!.map(({ message }) => message).join()
+    expect(targets[0]!.properties[0]!.verdict).toBe('invalid')
+    expect(messages).toContain('operation buy did not succeed')
+    expect(messages).not.toContain('expectedFailures')
   })
 })
 

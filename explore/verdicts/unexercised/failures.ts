@@ -5,11 +5,11 @@
  * checked. So the passes are vacuous, unless the user has declared the failure as expected. In a model, every `fail`
  * was written on purpose, and an operation need not be answered at all, so the passes stand.
  */
-import { assumptionAdviceText, valueLiteral } from '../../../kernel/base/assumption-advice/index.js'
+import { valueLiteral } from '../../../kernel/base/assumption-advice/index.js'
 import { implementationOf } from '../../../kernel/index.js'
 import type { Cluster } from '../../../kernel/system/index.js'
 import type { OperationError } from '../../judging/coverage/activity.js'
-import { type ObservedActivity, observedStatus, scopeText, type Unexercised } from './unexercised.js'
+import { type ObservedActivity, observedStatus, scopeText, type Unexercised, withAdvice } from './unexercised.js'
 
 const QUOTED_FAILURES_MAX = 3
 
@@ -32,17 +32,17 @@ export function neverSucceeded(cluster: Cluster, observations: ObservedActivity)
   // Every message suggests the same complete list. An operation often fails because a route does, and the user should
   // not have to declare them one check at a time.
   const failing = findings.flatMap(({ names, hasFailed }) => (hasFailed ? names : []))
-  const advice = assumptionAdviceText({
+  const advice = {
     question: 'Is the real system meant to refuse that?',
     edit: `set checks: ${valueLiteral({ expectedFailures: [...new Set([...expected, ...failing])] })}`,
     unchecked: 'that it can succeed',
-  })
+  }
   return findings.map(({ hasFailed, kind, names, severity, message }) => {
     const entry = { kind, status: observedStatus(observations), names, severity, message }
     if (runtime === undefined) return entry
     if (!hasFailed) return severity === 'info' ? { ...entry, severity: 'warning' } : entry
     if (isExpected(entry)) return { ...entry, severity: 'info' }
-    return { ...entry, severity: 'vacuous', message: `${message}. ${advice}` }
+    return { ...entry, severity: 'vacuous', message: withAdvice(message, advice, observations) }
   })
 }
 

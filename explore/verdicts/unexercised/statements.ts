@@ -3,17 +3,24 @@
  * drop such errors. A misspelt column would then leave the database untouched, and every property would pass. So the
  * passes are vacuous after a programming error, if no statement ran, or if statements failed and no data changed.
  */
-import { assumptionAdviceText } from '../../../kernel/base/assumption-advice/index.js'
+import type { AssumptionAdvice } from '../../../kernel/base/assumption-advice/index.js'
 import type { Cluster } from '../../../kernel/system/index.js'
 import { type FailedStatement, statementKey } from '../../judging/coverage/statement-activity.js'
-import { namesText, type ObservedActivity, observedStatus, scopeText, type Unexercised } from './unexercised.js'
+import {
+  namesText,
+  type ObservedActivity,
+  observedStatus,
+  scopeText,
+  type Unexercised,
+  withAdvice,
+} from './unexercised.js'
 
 const QUOTED_STATEMENTS_MAX = 3
-const ADVICE = assumptionAdviceText({
+const ADVICE: AssumptionAdvice = {
   question: 'Does the real program do that on purpose?',
   edit: 'set checks: { programmingErrors: false }',
   unchecked: 'its statements and methods for programming errors',
-})
+}
 
 export function unexercisedStatements({ nodes, protocol }: Cluster, observations: ObservedActivity): Unexercised[] {
   const servers = nodes.flatMap(({ id, definition }) => (definition.runtime?.isServer ? id : []))
@@ -23,7 +30,7 @@ export function unexercisedStatements({ nodes, protocol }: Cluster, observations
   const entry = (names: string[], isVacuous: boolean, text: string): Unexercised => {
     const common = { kind: 'statement', names, status: observedStatus(observations) } as const
     return isVacuous && !protocol.definition.runtime!.disabledChecks?.includes('programmingErrors')
-      ? { ...common, severity: 'vacuous', message: `${text}. ${ADVICE}` }
+      ? { ...common, severity: 'vacuous', message: withAdvice(text, ADVICE, observations) }
       : { ...common, severity: 'warning', message: text }
   }
   if (succeeded.length + failed.length === 0) {

@@ -3,6 +3,7 @@
  * verdicts. The other files of this folder produce these records, with the helpers here for their messages.
  */
 
+import { type AssumptionAdvice, assumptionAdviceText } from '../../../kernel/base/assumption-advice/index.js'
 import { listText } from '../../../kernel/base/index.js'
 import { isQuiescenceProperty, isReachability } from '../../../kernel/base/property-kinds/index.js'
 import type { Activity } from '../../judging/coverage/activity.js'
@@ -37,7 +38,16 @@ export interface ObservedActivity {
   readonly runs: number
   /** How many of them ended at the depth limit. Default: 0. */
   readonly truncatedRuns?: number
+  /** Whether a property that should hold is violated. */
+  readonly hasViolation?: boolean
 }
+
+/**
+ * Appends advice that lifts a doubt. Such advice changes no search, so this check is its trial, and a violation that it has found
+ * would survive.
+ */
+export const withAdvice = (message: string, advice: AssumptionAdvice, { hasViolation }: ObservedActivity): string =>
+  hasViolation ? message : `${message}. ${assumptionAdviceText(advice)}`
 
 export const observedStatus = ({ isComplete }: ObservedActivity): Unexercised['status'] =>
   isComplete ? 'impossible' : 'unobserved'

@@ -35,7 +35,7 @@ interface SystemWithProcesses {
 }
 
 /** A process that cannot go on. */
-export interface WaitingProcess extends Pick<UnfinishedProcess, 'process' | 'name' | 'step'> {
+export interface WaitingProcess extends Omit<UnfinishedProcess, 'mayWait' | 'locate'> {
   readonly isAllowed: boolean
 }
 
@@ -98,7 +98,7 @@ export class DeadlockFinder {
     }
     if (choosing.some((action) => this.#mayChange(action, hasDrawnChange)) || !this.#isWithinConstraint()) return []
     const waiting = this.#call(this.system.machine.name, (variables) => this.translation.unfinishedIn(variables)).map(
-      (each) => ({ process: each.process, name: each.name, step: each.step, isAllowed: this.#mayWait(each) }),
+      (each) => ({ ...each, isAllowed: this.#mayWait(each) }),
     )
     if (waiting.every(({ isAllowed }) => isAllowed)) return []
     return choosing.some((action) => this.#mayChange(action, (changes) => hasListedChange(action, changes)))

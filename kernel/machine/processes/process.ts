@@ -90,6 +90,11 @@ export class FlatProcess {
     return this.#waits === undefined ? index === 0 : (this.#waits.get(this.positions[index]!.label) ?? false)
   }
 
+  /** The label of the first step, unless `mayWait` has replaced the default. */
+  get defaultWait(): string | undefined {
+    return this.#waits === undefined ? this.positions[0]!.label : undefined
+  }
+
   /** The steps and blocks at which it may wait, by the names of their actions. */
   get allowedWaits(): ProcessTranslation['allowedWaits'] {
     if (this.#waits === undefined)

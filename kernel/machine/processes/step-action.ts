@@ -86,6 +86,8 @@ export class ProcessActions {
       process: process.name,
       name: process.hasParameter ? `${process.name}(${id})` : process.name,
       step: process.steps[index]!.action.slice(process.name.length + 1),
+      label,
+      defaultWait: process.defaultWait,
       mayWait: (shown: StateVariables) => (typeof when === 'boolean' ? when : when(this.#stateOf(shown) as never)),
       locate: () => process.locate(['mayWait', label]),
     }

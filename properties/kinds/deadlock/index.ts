@@ -6,3 +6,4 @@ export {
   noDeadlock,
   standsInForProperties,
 } from './property.js'
+export { type AllowedWaits, noDeadlockAllowing, waitsToAllow } from './waits.js'

@@ -1,5 +1,4 @@
 /** The invariant that every machine with processes has, whether or not its suite lists it. */
-import { assumptionAdviceText } from '../../../kernel/base/assumption-advice/index.js'
 import { listText } from '../../../kernel/base/index.js'
 import { ModelError, markShipped } from '../../../kernel/index.js'
 import { deadlockFinderOf, type WaitingProcess } from '../../../kernel/machine/internal.js'
@@ -9,7 +8,8 @@ import type { Property, PropertyOptions, StateProperty } from '../property-types
 
 const NAME = 'no deadlock'
 
-function waitingIn(variables: object): WaitingProcess[] {
+/** Lists the unfinished processes if the state is a deadlock, and otherwise none. */
+export function waitingIn(variables: object): WaitingProcess[] {
   const finder = deadlockFinderOf(variables)
   if (finder === undefined) throw new ModelError(`property '${NAME}'`, 'expected a machine with processes')
   return finder.waitingIn(variables)
@@ -29,13 +29,8 @@ function explain(variables: object): string[] {
     isAllowed ? 'allowed' : 'stuck',
   )
   return [
-    `No step can change the state, and ${describeWaiting(stuck)}.`,
+    `No step can change the state, and ${describeWaiting(stuck)}, which mayWait does not allow.`,
     ...(allowed === undefined ? [] : [`As allowed, ${describeWaiting(allowed)}.`]),
-    assumptionAdviceText({
-      question: 'May a real process wait there forever?',
-      edit: 'list that step in mayWait of its sequence.',
-      unchecked: 'such waits',
-    }),
   ]
 }
 

@@ -15,7 +15,7 @@ import type { WorldsPlan } from '../worlds/plan.js'
 import { BoundsSearch } from '../worlds/raised-search.js'
 import { WorldSearch } from '../worlds/search.js'
 import { type Need, type TrialAnswer, tryStatements } from './law.js'
-import { needsOfRun, needsOfWorld } from './needs.js'
+import { needsOfDeadlock, needsOfRun, needsOfWorld } from './needs.js'
 import { asTraceOfModel, changesRuns, inSuite, targetAssuming } from './trial-targets.js'
 import { adviceToState, GIVING_UP_ADVICE, worldsOptionWith } from './wording.js'
 
@@ -69,8 +69,8 @@ export async function withAssumptionsTried(
 /** The cause of a failure that was not confirmed is seldom the size of its world. */
 function needsOf(failure: TargetOutcome): Need[] {
   const [trace] = failure.counterexamples.values()
-  if (trace === undefined && failure.error === undefined) return []
-  return [...(trace === undefined ? [] : needsOfRun(failure.target, trace)), ...needsOfWorld(failure)]
+  if (trace === undefined) return failure.error === undefined ? [] : needsOfWorld(failure)
+  return [...needsOfRun(failure.target, trace), ...needsOfWorld(failure), ...needsOfDeadlock(failure.target, trace)]
 }
 
 const severityOf = ({ properties, counterexamples, error }: TargetOutcome): number =>

@@ -14,6 +14,11 @@ export interface Need {
   readonly key: string
   /** For a need that is a number: how much the failure uses, and how much the model itself declares, which is less. */
   readonly amount?: { readonly used: number; readonly declared: number }
+  /**
+   * Set if the statement excuses the failure as such, and does not restrict what happens. It would then silence any bug of the same kind,
+   * so it is tried only for the failure that the user is shown first.
+   */
+  readonly isExcuse?: true
   /** Adds the denial to `statements`. If the need has an amount, `most` is the limit to state. */
   deny(statements: Statements, most: number): Statements
 }
@@ -63,7 +68,7 @@ export async function tryStatements<Failure>(first: Failure, trials: Trials<Fail
     if (result === 'undecided') break
     if (result === 'no failure') working = denial
     else {
-      needs.push(trials.needsOf(result))
+      needs.push(trials.needsOf(result).filter(({ isExcuse }) => !isExcuse))
       if (needs.at(-1)!.length === 0) return { survivor: result }
     }
   }

@@ -1,9 +1,11 @@
 /** Lists what a failure rests on that the real system may rule out: in its run, and in the world in which it was found. */
-import { catchModelError } from '../../../kernel/index.js'
+import { type AnyView, catchModelError } from '../../../kernel/index.js'
+import { MACHINE_NODE, runningMachineFor } from '../../../kernel/machine-adapter/internal.js'
 import { allowsMaxDelay } from '../../../kernel/protocol/assumed/index.js'
 import { longestDelayOf } from '../../../kernel/run/longest-delay/index.js'
 import { buildCluster } from '../../../kernel/system/index.js'
-import { lastTickOf, replayTrace, systemOf, type Trace } from '../../../traces/index.js'
+import { isDeadlockProperty, waitsToAllow } from '../../../properties/kinds/deadlock/index.js'
+import { lastTickOf, replayTrace, systemOf, type Trace, traceKind } from '../../../traces/index.js'
 import { neededDropsOf, resendAfter } from '../../counterexamples/dropped-sends.js'
 import { occurTogether, withLimits } from '../../loading/statements.js'
 import type { Target } from '../../loading/targets.js'
@@ -46,6 +48,19 @@ const programmingError = ({ protocol }: Target, { why }: Trace): Need[] =>
   protocol.definition.runtime?.programmingErrors?.isBlamedBy(why)
     ? [{ key: 'programmingErrors', deny: (statements) => ({ ...statements, allowsProgrammingErrors: true }) }]
     : []
+
+/** The steps at which the processes of a deadlock wait. */
+export function needsOfDeadlock({ suite, protocol }: Target, trace: Trace): Need[] {
+  const property = suite.properties.find(({ name }) => name === trace.property.name)
+  if (property === undefined || !isDeadlockProperty(property)) return []
+  const waits = catchModelError(() => {
+    const view = traceKind(trace).replay(trace, systemOf(trace, protocol)).view as AnyView
+    const running = runningMachineFor(protocol.definition.machine!, view.config)
+    return running.evaluate(view.stateOf(MACHINE_NODE) as never, waitsToAllow)
+  })
+  if (!Array.isArray(waits) || waits.length === 0) return []
+  return [{ key: 'mayWait', isExcuse: true, deny: (statements) => ({ ...statements, waits }) }]
+}
 
 /** The sizes come in the order of how far they exceed the declared ones, so that the limit rules out the least that is ordinary. */
 export function needsOfWorld(outcome: TargetOutcome): Need[] {

@@ -1,8 +1,10 @@
 /** Puts statements into words, as advice to make them. */
 
-import { type AssumptionAdvice, valueLiteral } from '../../../kernel/base/assumption-advice/index.js'
+import { type AssumptionAdvice, stringLiteral, valueLiteral } from '../../../kernel/base/assumption-advice/index.js'
 import type { BudgetName } from '../../../kernel/base/events/index.js'
 import { listText } from '../../../kernel/base/index.js'
+import { nameOfConfig } from '../../../properties/internal.js'
+import type { AllowedWaits } from '../../../properties/kinds/deadlock/index.js'
 import type { WorldLimits } from '../../../properties/kinds/world-limits/index.js'
 import { count } from '../../../traces/render/index.js'
 import { type Statements, withLimits } from '../../loading/statements.js'
@@ -21,7 +23,7 @@ export const GIVING_UP_ADVICE: AssumptionAdvice = {
 
 /** `settings` are those of the failed world, if there is one. */
 export function adviceToState(target: Target, statements: Statements, settings: Settings = {}): AssumptionAdvice[] {
-  const { durableSends = [], maxDelay, related, allowsProgrammingErrors } = statements
+  const { durableSends = [], maxDelay, related, allowsProgrammingErrors, waits = [], accepted } = statements
   // A rule that relates some numbers usually bounds the others too, as a quorum's does the number of replicas.
   const isInRule = ([field]: [string, unknown]): boolean => related !== undefined && typeof settings[field] === 'number'
   const { rule = [], limits = [] } = Object.groupBy(Object.entries(statements.limits ?? {}), (entry) =>
@@ -33,6 +35,8 @@ export function adviceToState(target: Target, statements: Statements, settings: 
     ...(related === undefined ? [] : [conflictAdvice([...related, ...rule.map(([field]) => field)], settings)]),
     ...(limits.length === 0 ? [] : [limitsAdvice(target, Object.fromEntries(limits) as WorldLimits)]),
     ...(allowsProgrammingErrors ? [PROGRAMMING_ERRORS_ADVICE] : []),
+    ...waits.map(waitsAdvice),
+    ...(accepted === undefined ? [] : [acceptanceAdvice(target, accepted)]),
   ]
 }
 
@@ -73,6 +77,34 @@ function limitsAdvice(target: Target, limits: WorldLimits): AssumptionAdvice {
     question: `Does the real system have at most ${listText(sizes)}${limits.bounds ? ' in a whole run' : ''}?`,
     edit: `add this option to the suite: ${worldsOptionWith(target, limits)}`,
     unchecked: 'all runs with more',
+  }
+}
+
+function waitsAdvice({ process, labels, defaultWait }: AllowedWaits): AssumptionAdvice {
+  const listed = [...(defaultWait === undefined ? [] : [defaultWait]), ...labels]
+  const option = valueLiteral(Object.fromEntries(listed.map((label) => [label, true])))
+  return {
+    question: `May the real ${process} wait at ${listText(labels, 'or')} forever?`,
+    edit: `${defaultWait === undefined ? 'add to its option' : 'give its sequence the option'} mayWait: ${option}`,
+    unchecked: 'deadlocks in which it waits there',
+  }
+}
+
+/** Gives up the property in the target's configuration, and in no other. */
+function acceptanceAdvice({ suite, protocol, config }: Target, name: string): AssumptionAdvice {
+  const named = nameOfConfig(protocol, config)
+  const before = suite.acceptedAnomalies?.[name]
+  const conditions = Object.entries(config).flatMap(([field, value]) =>
+    typeof value === 'object' ? [] : `config.${field} === ${valueLiteral(value)}`,
+  )
+  const where =
+    named === undefined
+      ? `(config) => ${[...(conditions.length === 0 ? ['yourCondition(config)'] : conditions), "'your reason'"].join(' && ')}`
+      : valueLiteral({ ...(typeof before === 'object' && before), [named]: 'your reason' })
+  return {
+    question: `Does the real system give up this guarantee in ${named ?? 'such a configuration'}?`,
+    edit: `add this option to the suite: acceptedAnomalies: { ${stringLiteral(name)}: ${where} }`,
+    unchecked: 'it there',
   }
 }
 

@@ -8,21 +8,24 @@
  */
 import type { WitnessFact } from '../../../explore/verdicts/ledger/index.js'
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
+import { isRepaired } from '../../../properties/kinds/origin/index.js'
 import type { Trace } from '../../../traces/index.js'
+import { isInheritedGuarantee, isLeftOpen } from '../../counterexamples/inherited.js'
 import type { Statements } from '../../loading/statements.js'
-import { type TrialAnswer, tryStatements } from '../assuming/law.js'
-import { needsOfRun } from '../assuming/needs.js'
+import type { Target } from '../../loading/targets.js'
+import { type Need, type TrialAnswer, tryStatements } from '../assuming/law.js'
+import { needsOfDeadlock, needsOfRun } from '../assuming/needs.js'
 import { asTraceOfModel } from '../assuming/trial-targets.js'
 import { adviceToState } from '../assuming/wording.js'
 import { mayHaveBug } from '../beyond/policy.js'
 import type { SharedPhase, SharedState } from '../check-state.js'
 import { hasUnexpectedViolation } from '../goal.js'
 import type { CheckedProperty } from '../result.js'
-import type { TargetOutcome } from '../target-outcome.js'
+import { allProperties, type TargetOutcome } from '../target-outcome.js'
 import { phaseMemory } from './memory.js'
 
-/** The properties whose findings have been tried. */
-const triedOf = phaseMemory(() => new Set<string>())
+/** The properties whose findings have been tried: with assumptions about the system, and by giving them up. */
+const triedOf = phaseMemory(() => ({ assumed: new Set<string>(), accepted: new Set<string>() }))
 
 /** Work is counted in steps and states. A small design gets its exact limit within this. */
 const REFINING_WORK_MAX = 100_000
@@ -37,36 +40,59 @@ export const tryAssumptions: SharedPhase = {
 }
 
 export async function tryAssumptionsOf(state: SharedState, properties: readonly CheckedProperty[]): Promise<void> {
+  const { target, checkAssuming, isVerbose } = state.inputs
+  if (checkAssuming === undefined || !mayHaveBug(target)) return
+  const { assumed, accepted } = triedOf(state)
+  for (const property of properties) {
+    const { name, inherited } = property
+    const fact = state.ledger.finding(property)
+    if (fact?.trace === undefined || isReachability(property)) continue
+    const isUnexpected = property.expected === 'holds' || fact.source === 'comparison'
+    if (isUnexpected && !assumed.has(name)) {
+      assumed.add(name)
+      await tryNeeds(state, property, (trace) => [...needsOfRun(target, trace), ...needsOfDeadlock(target, trace)])
+    }
+    // A failure is far more often a bug than a guarantee that is given up on purpose, so an ordinary report spares that trial.
+    const asksToAccept = isLeftOpen(inherited) || (isUnexpected && isVerbose && mayBeGivenUp(target, property))
+    if (asksToAccept && !accepted.has(name) && !state.outcome().assumptionAdvice?.has(name)) {
+      accepted.add(name)
+      const need: Need = { key: 'acceptedAnomalies', isExcuse: true, deny: () => ({ accepted: name }) }
+      await tryNeeds(state, property, () => [need])
+    }
+  }
+}
+
+const mayBeGivenUp = (target: Target, { name, inherited }: CheckedProperty): boolean =>
+  !isRepaired(target.suite, name) && (inherited?.status === 'lapsed' || isInheritedGuarantee(target, name))
+
+async function tryNeeds(
+  state: SharedState,
+  property: CheckedProperty,
+  needsOf: (trace: Trace) => Need[],
+): Promise<void> {
   const { inputs, ledger } = state
   const { target, checkAssuming } = inputs
-  if (checkAssuming === undefined || !mayHaveBug(target)) return
-  const tried = triedOf(state)
-  for (const property of properties) {
-    const { name } = property
-    const fact = ledger.finding(property)
-    const isUnexpected = property.expected === 'holds' || fact?.source === 'comparison'
-    if (fact?.trace === undefined || !isUnexpected || isReachability(property) || tried.has(name)) continue
-    tried.add(name)
-    let work = 0
-    const search = async (statements: Statements): Promise<TrialAnswer<Trace>> => {
-      if (inputs.stop.reason() !== undefined) return 'undecided'
-      state.announce('trial of an assumption')
-      const outcome = await checkAssuming(statements, name)
-      work += workOf(outcome) * (target.protocol.definition.runtime?.stepCost ?? 1)
-      return failureOf(outcome, name)
-    }
-    const { statements, survivor } = await tryStatements(fact.trace, {
-      needsOf: (trace) => needsOfRun(target, trace),
-      search,
-      mayRefine: () => work < REFINING_WORK_MAX,
-    })
-    if (statements !== undefined) state.noteAssumptionAdvice(name, adviceToState(target, statements))
-    // The user keeps seeing a saved failure until it no longer fails.
-    const keepsRun = fact.source === 'saved' && survivor?.property.name === name
-    if (survivor === undefined || survivor.verdict !== undefined || keepsRun) continue
-    tried.add(survivor.property.name)
-    ledger.add(witnessOf(survivor))
+  const { name } = property
+  const fact = ledger.finding(property)!
+  let work = 0
+  const search = async (statements: Statements): Promise<TrialAnswer<Trace>> => {
+    if (inputs.stop.reason() !== undefined) return 'undecided'
+    state.announce('trial of an assumption')
+    const outcome = await checkAssuming!(statements, name)
+    work += workOf(outcome) * (target.protocol.definition.runtime?.stepCost ?? 1)
+    return failureOf(outcome, name)
   }
+  const mayRefine = (): boolean => work < REFINING_WORK_MAX
+  const { statements, survivor } = await tryStatements(fact.trace!, { needsOf, search, mayRefine })
+  if (statements !== undefined) state.noteAssumptionAdvice(name, adviceToState(target, statements))
+  if (survivor === undefined || survivor.verdict !== undefined) return
+  const survivorName = survivor.property.name
+  // The user keeps seeing a saved failure until it no longer fails.
+  const keepsRun = fact.source === 'saved' && survivorName === name
+  // A weaker property, which only the trial has, gets no verdict in this report.
+  if (keepsRun || !allProperties(target).some((each) => each.name === survivorName)) return
+  triedOf(state).assumed.add(survivorName)
+  ledger.add(witnessOf(survivor))
 }
 
 /** A violation of the same property is preferred, because the user can then compare the two runs. */

@@ -26,6 +26,7 @@ import { eventDefinitionOf, isMessageEvent } from '../../../kernel/base/events/i
 import { isScript } from '../../../kernel/base/property-kinds/index.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import type { SharedPhase, SharedState } from '../check-state.js'
+import { hasUnexpectedViolation } from '../goal.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import { untranslatedProperties } from '../unsupported.js'
 
@@ -99,5 +100,6 @@ function observationsOf(assessment: TargetOutcome): ObservedActivity | undefined
   const mapped = [seen, ...(assessment.laterSearches ?? [])].flatMap((each) => each.refinements ?? [])
   const refinements = mergeRefinementActivities(mapped)
   const activity = { ...seen, budgets, refinements, hasMessages: seen.hasMessages || events.some(isMessageEvent) }
-  return { activity, isComplete, runs, truncatedRuns: coverage?.ends.depth ?? 0 }
+  const truncatedRuns = coverage?.ends.depth ?? 0
+  return { activity, isComplete, runs, truncatedRuns, hasViolation: hasUnexpectedViolation(properties) }
 }

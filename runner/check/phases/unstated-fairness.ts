@@ -8,10 +8,12 @@
 
 import { assumptionAdviceText, valueLiteral } from '../../../kernel/base/assumption-advice/index.js'
 import { listText } from '../../../kernel/base/index.js'
+import { propertiesFor, type Suite } from '../../../properties/index.js'
+import { expectationIn } from '../../../properties/internal.js'
 import type { SharedPhase, SharedState } from '../check-state.js'
 
-/** Each action costs a trial. */
-const TRIED_ACTIONS_MAX = 12
+/** Each action costs a trial in each configuration. */
+const TRIALS_MAX = 36
 
 export const askForFairness: SharedPhase = {
   isMandatory: true,
@@ -30,28 +32,39 @@ export const askForFairness: SharedPhase = {
   },
 }
 
-/**
- * Leaves out each action without whose fairness a complete search still finds no violation. With several configurations it leaves out
- * none, since another configuration may need what this one does not.
- */
+const shouldHoldIn = (suite: Suite, config: string, property: string): boolean =>
+  propertiesFor(suite, config).some(
+    (each) => each.name === property && expectationIn(suite, each, config).type === 'holds',
+  )
+
+/** Leaves out each action without whose fairness a complete search of every configuration still finds no violation. */
 async function neededActions(
   state: SharedState,
   property: string,
   actions: readonly string[],
 ): Promise<readonly string[]> {
   const { checkAssuming, target, stop } = state.inputs
-  const hasOneConfig = Object.keys(target.protocol.definition.configs).length === 1
+  const others = Object.keys(target.protocol.definition.configs).filter(
+    (config) => config !== target.config && shouldHoldIn(target.suite, config, property),
+  )
+  const configs = [undefined, ...others]
   const isSearched = state.ledger.about(property).searched?.end === 'complete'
-  if (checkAssuming === undefined || !hasOneConfig || !isSearched || actions.length > TRIED_ACTIONS_MAX) return actions
+  if (checkAssuming === undefined || !isSearched || actions.length * configs.length > TRIALS_MAX) return actions
+  const answerWith = async (weak: readonly string[]): Promise<'proved' | 'too large' | 'no pass'> => {
+    for (const config of configs) {
+      const { ledger, properties } = await checkAssuming({ fairness: { property, weak } }, property, config)
+      if (!properties.some(({ name, verdict }) => name === property && verdict === 'valid')) return 'no pass'
+      if (ledger.about(property).searched?.end !== 'complete') return 'too large'
+    }
+    return 'proved'
+  }
   let needed = actions
   for (const action of actions.toReversed()) {
     const weak = needed.filter((each) => each !== action)
     if (weak.length === 0 || stop.reason() !== undefined) break
-    const { ledger, properties } = await checkAssuming({ fairness: { property, weak } }, property)
-    const hasPassed = properties.some(({ name, verdict }) => name === property && verdict === 'valid')
-    if (hasPassed && ledger.about(property).searched?.end === 'complete') needed = weak
-    // The configuration is too large for the trials that would follow.
-    else if (hasPassed) break
+    const answer = await answerWith(weak)
+    if (answer === 'too large') break
+    if (answer === 'proved') needed = weak
   }
   return needed
 }
