@@ -15,6 +15,7 @@ import {
 } from '../kernel/index.js'
 import { fileCalling } from './kinds/caller.js'
 import type { Exhaustive, SearchCounts } from './kinds/exhaustive.js'
+import { isLiveness } from './kinds/liveness.js'
 import type { Property } from './kinds/property-types.js'
 import { suite } from './kinds/suite.js'
 import type { Suite, SuiteOptions } from './kinds/suite-types.js'
@@ -45,10 +46,15 @@ export function catalogueSuite<V extends VocabularyShape, R extends Roles<V>, O>
   options: SuiteOptions<Protocol<V, R, O>, ConfigOf<V>, Request<V>> & { readonly summary: string },
 ): Suite {
   const made = suite(protocol, properties, { ...options, simplifiable: properties.map(({ name }) => name) })
+  const all = withAllWeaker(made.properties)
+  const observers = Object.values(made.protocol.definition.observers ?? {}) as { readonly observe: object }[]
+  // A variant inherits these functions in containers of its own, so each function is marked.
   markShipped(
     made.protocol,
     ...made.variants.map((bug) => bug.protocol),
-    ...withAllWeaker(made.properties).map(predicateOf),
+    ...all.map(predicateOf),
+    ...all.flatMap((each) => (isLiveness(each) && each.from) || []),
+    ...observers.map(({ observe }) => observe),
   )
   return { ...addRecords(made), variants: made.variants.map(addRecords), file: fileCalling(catalogueSuite) }
 }

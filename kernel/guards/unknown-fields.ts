@@ -2,7 +2,7 @@
 import { findTypo, suggestName } from '../base/nearest.js'
 import { makeWarning } from '../user-code/diagnostics.js'
 import { type Callee, captureStack, findUserCaller, locationSuffix } from '../user-code/location.js'
-import { guardState, inspectUnguarded } from '../user-code/scope.js'
+import { type GuardScope, guardState, inspectUnguarded } from '../user-code/scope.js'
 import { isRoutineName, NODES, type Shape, VIEW } from '../user-code/shapes.js'
 import { findCall, findKeyInCall, findKeyInFile, readSourceText } from '../user-code/source/file.js'
 import { describeAccess } from '../user-code/source/member-access.js'
@@ -19,11 +19,12 @@ const describeMissing = (field: string, known: readonly string[]): string =>
 export function reportUnknownRead(field: string, known: readonly string[], hook: Callee, frames?: number): void {
   inspectUnguarded((scope) => {
     const { slips, diagnostics, place } = scope
+    if (slips === undefined) refuseRemovedField(scope, field, known)
     if (slips === undefined && !diagnostics.shouldInspect(`${place} reads ${field}`)) return
     const location = slips
       ? slips.sites[frames === 1 ? 'findReader' : 'findCaller'](hook)
       : findUserCaller(captureStack(hook, frames))
-    if (location === undefined) return
+    if (location === undefined) return refuseRemovedField(scope, field, known)
     const read = `${field} of ${known} at ${Object.values(location)}`
     if (scope.acceptedReads.has(read)) return
     if (frames !== 1 && /^(hasIn|merge\w*)$/.test(calleeNameOf(findCall(location)))) return
@@ -44,6 +45,15 @@ export function reportUnknownRead(field: string, known: readonly string[], hook:
     if (!isDeclared || !hasFallback) diagnostics.warn(makeWarning('unknown-field', `${place} ${problem}`, location))
     scope.acceptedReads.add(read)
   })
+}
+
+/** Shipped code has no source by which a probe could be told from a slip, but it relies on every field of its own model. */
+function refuseRemovedField(scope: GuardScope, field: string, known: readonly string[]): void {
+  if (!scope.removedFields?.().get(known.join())?.includes(field)) return
+  const problem = `it reads the field '${field}', which the changed state no longer has`
+  // An exception violates only the lemma, whereas a refusal would end the check of the contract.
+  if (scope.isLemma) throw new TypeError(problem)
+  scope.refuse(problem, undefined)
 }
 
 /** Handles a write, which Immutable ignores. `merge` and constructors may be given an object with surplus keys, such as a message. */

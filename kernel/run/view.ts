@@ -15,6 +15,7 @@ import { CONFIG, HISTORY, IDS, IN_FLIGHT, NODES, OBSERVERS as OBSERVER_TABLE, ro
 import { VIEW_CONTEXT, VIEW_SOURCE } from '../vocabulary/runtime.js'
 import { implementationOf } from './implementation.js'
 import { modelKind } from './model-kind.js'
+import { type Networks, networksOf } from './networks.js'
 
 /** @internal The system behind the view of a simulation. */
 export interface ViewSource {
@@ -43,11 +44,11 @@ interface StatesOfRun {
 
 /** Returns the view of `state`. `onRead` receives each slot that is read (see `Cursor`). */
 export function viewOf(system: System, state: State, onRead: (slot: number) => void = () => {}): AnyView {
-  return viewAt(system, { state, onRead })
+  return viewAt(system, { state, onRead }, (shown) => networksOf(system).entriesOf(shown))
 }
 
 /** Returns a reusable view that shows whichever state its cursor holds. */
-function viewAt(system: System, cursor: Cursor): AnyView {
+function viewAt(system: System, cursor: Cursor, listInFlight: (state: State) => AnyView['inFlight']): AnyView {
   const { cluster, locals, at } = system
   const { runtime } = cluster.protocol.definition
   const { exposesView } = modelKind(cluster.protocol)
@@ -94,10 +95,9 @@ function viewAt(system: System, cursor: Cursor): AnyView {
     cursor.onRead(at.time)
     return system.timeAt(cursor.state)
   })
-  const entries: InFlightEntry[][] = []
   defineLazy(view, 'inFlight', () => {
     cursor.onRead(NETWORK)
-    return watchArray(envelopesOf(system, cursor.state, entries), IN_FLIGHT)
+    return watchArray(listInFlight(cursor.state), IN_FLIGHT)
   })
   const isUp = (id: NodeId): boolean => system.isUp(cursor.state, positionOf(id))
   const stateOf = (id: NodeId): unknown => stateAt(positionOf(id))
@@ -123,26 +123,6 @@ function defineLazy(target: object, name: string, compute: () => unknown): void 
   Object.defineProperty(target, name, { enumerable: true, get: compute })
 }
 
-type InFlightEntry = AnyView['inFlight'][number]
-
-/** `entries` keeps one object for each copy of an envelope, so that `===` means the same entry across reads. */
-function envelopesOf({ messages, cluster, at }: System, state: State, entries: InFlightEntry[][]): InFlightEntry[] {
-  let copy = 0
-  return state
-    .slice(at.network)
-    .sort((a, b) => messages.compare(a, b) || messages.senderOf(a) - messages.senderOf(b))
-    .map((envelope, i, sorted) => {
-      copy = sorted[i - 1] === envelope ? copy + 1 : 0
-      entries[envelope] ??= []
-      entries[envelope][copy] ??= {
-        from: cluster.nodes[messages.senderOf(envelope)]!.id,
-        to: cluster.nodes[messages.receiverOf(envelope)]!.id,
-        message: messages.bodyOf(envelope),
-      }
-      return entries[envelope][copy]!
-    })
-}
-
 /**
  * Memoises a pure function of views as a decision tree. Each read of such a function depends only on its earlier reads,
  * so states that agree on the slots read share a result. A hit costs one lookup per slot, or only a comparison if those
@@ -155,7 +135,7 @@ export class Memoised<T> {
   readonly #branches = new PairTable(16)
   readonly #answers: T[] = []
   readonly #answerIds = new Map<T, number>()
-  readonly #networks = new Map<string, number>()
+  readonly #networks: Networks
   readonly #cursor: Cursor
   /** Calls `compute` for the cursor's state. */
   readonly #call: () => T
@@ -178,7 +158,8 @@ export class Memoised<T> {
     readonly compute: (view: AnyView, state?: State) => T,
   ) {
     this.#cursor = { state: system.initial, onRead: () => {} }
-    const view = viewAt(system, this.#cursor)
+    this.#networks = networksOf(system)
+    const view = viewAt(system, this.#cursor, (state) => this.#networks.recentEntriesOf(state))
     const call = (): T => compute(view, this.#cursor.state)
     this.#call = system.native?.memoise(call, () => this.#readNativeNode()) ?? call
   }
@@ -241,20 +222,7 @@ export class Memoised<T> {
   #key(state: State, slot: number): number {
     if (slot >= 0) return state[slot]!
     if (slot !== NETWORK) return this.system.observers.partOf(state[this.system.at.observers]!, OBSERVERS - slot)
-    return this.#networkKey(state)
-  }
-
-  #networkKey(state: State): number {
-    const text = state
-      .slice(this.system.at.network)
-      .sort((a, b) => a - b)
-      .join()
-    let id = this.#networks.get(text)
-    if (id === undefined) {
-      id = this.#networks.size
-      this.#networks.set(text, id)
-    }
-    return id
+    return this.#networks.idOf(state)
   }
 
   #evaluate(state: State): number {

@@ -9,6 +9,9 @@ import type { DeclaredNames, SlipListener } from './slip-listener.js'
 /** Fields that a property has read, by the field list of their Record class (for a machine: by its layout). */
 export type FieldReads = Map<object, Set<string>>
 
+/** The fields that a state had in the base of a changed design, and has no longer. The key joins the fields that it has now. */
+export type RemovedFields = ReadonlyMap<string, readonly string[]>
+
 /** Receives the results that a handler creates. `hook` is the function that user code called. */
 export interface ResultListener {
   onEffect(effect: object, hook: Callee): void
@@ -28,6 +31,8 @@ export class GuardScope {
   slips: SlipListener | undefined = undefined
   /** @internal Returns the field names that the model's files declare, together with `file` if one is given. */
   declare indexSource: (file?: string) => DeclaredNames
+  /** @internal Set for properties and observers. */
+  removedFields: (() => RemovedFields) | undefined = undefined
   /** @internal The name of the property that runs in this scope, if one does. */
   property: string | undefined = undefined
   /** @internal Whether that property is a lemma. */

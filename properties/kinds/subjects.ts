@@ -1,7 +1,7 @@
 /** Liveness for each node or process. A property with `forEach` is checked as one instance for each of its values, the subjects. */
 
 import { stringifyThrown } from '../../kernel/base/index.js'
-import { canonicalText, ModelError, toJson } from '../../kernel/index.js'
+import { canonicalText, isShipped, ModelError, markShipped, toJson } from '../../kernel/index.js'
 import { describeValue } from '../../kernel/value/index.js'
 import type { ForEachScope, LivenessProperty, Predicate, SubjectBinding } from './property-types.js'
 
@@ -15,7 +15,10 @@ export interface SubjectPredicate<View> {
 
 /** A property without `forEach` is its own only instance. */
 export const instancesOf = <View>(property: LivenessProperty<View>, scope: ForEachScope): LivenessProperty<View>[] =>
-  property.bindings?.(scope).map((binding) => ({ ...property, ...binding, bindings: undefined })) ?? [property]
+  property.bindings?.(scope).map((binding) => {
+    if (isShipped(property.holds)) markShipped(binding.holds, binding.from ?? binding.holds)
+    return { ...property, ...binding, bindings: undefined }
+  }) ?? [property]
 
 /** The returned `from` and `holds` describe a state for all subjects at once, as on a page. They decide no verdict. */
 export function quantified<View>(

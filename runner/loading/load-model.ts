@@ -46,23 +46,28 @@ export async function importFile(file: string, what: string): Promise<Record<str
   }
 }
 
+interface LoadedModel extends ExportedModel {
+  /** Those of all exports. */
+  readonly names: readonly string[]
+}
+
 interface ModelFile {
   readonly record: LoadRecord
   /** Present once the file has loaded. A thread evaluates a file only once, so its exports are searched only once. */
-  model?: ExportedModel
+  model?: LoadedModel
   warnings?: readonly ModelWarning[]
 }
 
 const loadedModels = new Map<string, ModelFile>()
 
-async function loadModel(file: string): Promise<ExportedModel & { readonly names: readonly string[] }> {
+async function loadModel(file: string): Promise<LoadedModel> {
   // Install the hooks first: a top-level alias such as `const { random } = Math` would otherwise bypass them.
   installGuards()
   const known = loadedModels.getOrInsertComputed(resolve(file), () => ({ record: { declared: [] } }))
-  const load = () => importFile(file, 'a model file')
-  const exported = await (known.model === undefined ? recordLoad(known.record, load) : load())
-  known.model ??= findExportedSuites(exported)
-  return { ...known.model, names: Object.keys(exported) }
+  if (known.model !== undefined) return known.model
+  const exported = await recordLoad(known.record, () => importFile(file, 'a model file'))
+  known.model ??= { ...findExportedSuites(exported), names: Object.keys(exported) }
+  return known.model
 }
 
 /** Returns the suites by name, with machines wrapped as protocols. Throws `UsageError` if there are none. */

@@ -200,7 +200,10 @@ export interface WorkerData extends WorkerSetup {
   readonly heartbeat: Int32Array
 }
 
+export type RequestMessage = Job | { readonly type: 'exit' }
+
 export type AnswerMessage =
   | { readonly progress: ProgressByJob[keyof ProgressByJob] }
-  | { readonly answer: Answers[keyof Answers] }
+  /** With `hasUnsavedCode`, the thread should be told to `exit` rather than be terminated, so that it saves its bytecode. */
+  | { readonly answer: Answers[keyof Answers]; readonly hasUnsavedCode: boolean }
   | { readonly error: WireError }

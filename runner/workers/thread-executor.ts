@@ -1,5 +1,6 @@
 /** Runs jobs in a worker thread, which can be terminated even if user code never returns. */
 
+import { once } from 'node:events'
 import { Worker } from 'node:worker_threads'
 import { HistoryError } from '../../checkers/history/index.js'
 import { stringifyThrown } from '../../kernel/base/index.js'
@@ -9,10 +10,13 @@ import { UsageError } from '../platform/errors.js'
 import { programUrl } from '../platform/package-paths.js'
 import { type Executor, type JobAnswer, type ProgressListener, WorkerLost } from './executor.js'
 import { createHeartbeat, STALL_MESSAGE, watchHeartbeat } from './heartbeat.js'
-import type { AnswerMessage, Job, WireError, WorkerData, WorkerSetup } from './messages.js'
+import type { AnswerMessage, Job, RequestMessage, WireError, WorkerData, WorkerSetup } from './messages.js'
 
 /** Most objects of a run die with it. A young generation above V8's 48 MB needs fewer collections and promotes less. */
 const YOUNG_GENERATION_MB = 96
+
+/** An idle thread may still be stuck, in a timer that the model has left behind. */
+const EXIT_TIMEOUT_MS = 2_000
 
 interface RunningJob {
   readonly resolve: (answer: JobAnswer) => void
@@ -24,6 +28,8 @@ export class ThreadExecutor implements Executor {
   isAlive = true
   readonly #worker: Worker
   #running: RunningJob | undefined
+  /** False while a job runs, since the thread then reads no message. */
+  #canSaveCode = false
 
   constructor(script: string, setup: WorkerSetup, memoryLimitBytes: number | undefined) {
     const workerData: WorkerData = { ...setup, heartbeat: createHeartbeat() }
@@ -55,6 +61,7 @@ export class ThreadExecutor implements Executor {
   run(job: Job, onProgress: ProgressListener): Promise<JobAnswer> {
     const worker = this.#worker
     worker.ref()
+    this.#canSaveCode = false
     // Keep a model's output out of the results. Attached late, because the listener keeps the process alive.
     if (worker.stdout.listenerCount('data') === 0)
       worker.stdout.on('data', (chunk: Buffer) => process.stderr.write(chunk))
@@ -65,10 +72,15 @@ export class ThreadExecutor implements Executor {
   }
 
   async close(): Promise<void> {
+    if (this.isAlive && this.#canSaveCode) {
+      this.#worker.postMessage({ type: 'exit' } satisfies RequestMessage)
+      await once(this.#worker, 'exit', { signal: AbortSignal.timeout(EXIT_TIMEOUT_MS) }).catch(() => {})
+    }
     await this.#worker.terminate()
   }
 
   #receive(message: AnswerMessage): void {
+    this.#canSaveCode = 'answer' in message && message.hasUnsavedCode
     if ('progress' in message) this.#running?.onProgress(message.progress)
     else if ('answer' in message) this.#running?.resolve(message.answer)
     else this.#running?.reject(restoreError(message.error))

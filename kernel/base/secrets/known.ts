@@ -9,7 +9,7 @@ import { isDistinctive } from './rule.js'
 
 const known = new Set<string>()
 let untaken: string[] = []
-let hasReadEnvironment = false
+let searchedEnvironment: Readonly<Record<string, string | undefined>> | undefined
 let cached: { readonly size: number; readonly finder: SecretFinder } | undefined
 
 export function declareSecrets(values: readonly string[]): void {
@@ -27,10 +27,12 @@ export function takeNewSecrets(): string[] {
   return secrets
 }
 
-/** Call it after a model has run, which may have loaded further variables. */
+/** Call it after a model has run, which may have loaded further variables. Only new and changed ones are searched. */
 export function rememberEnvironment(): void {
-  hasReadEnvironment = true
-  declareSecrets(secretsInEnvironment(globalThis.process?.env ?? {}))
+  const before = searchedEnvironment
+  searchedEnvironment = { ...globalThis.process?.env }
+  const changed = Object.entries(searchedEnvironment).filter(([name, value]) => before?.[name] !== value)
+  declareSecrets(secretsInEnvironment(Object.fromEntries(changed)))
 }
 
 export const rememberSecretsIn = (data: unknown, name?: string): void => declareSecrets(secretsInData(data, name))
@@ -40,7 +42,7 @@ export const rememberSecretsInSource = (text: string): void => declareSecrets(se
 
 /** Returns undefined if there is nothing to mask. */
 export function knownSecretsFinder(): SecretFinder | undefined {
-  if (!hasReadEnvironment) rememberEnvironment()
+  if (searchedEnvironment === undefined) rememberEnvironment()
   if (known.size === 0) return undefined
   // Both sets only grow.
   const size = known.size + protocolNames.size

@@ -11,8 +11,10 @@ export interface Image {
   readonly digest: string
   /** By path in dist/, such as `index.js`. A module is evaluated on the first call. */
   readonly modules: Readonly<Record<string, () => BuiltModule>>
-  /** Caches the bytecode compiled so far, if the cache lacks it. `activity` names what this thread has just done. */
-  readonly saveCode: (activity: string) => void
+  /** Names something that this thread has done. Returns whether the cache lacks the bytecode of any such activity. */
+  readonly noteActivity: (activity: string) => boolean
+  /** Caches the bytecode compiled so far, if the cache lacks that of an activity. It writes several megabytes. */
+  readonly saveCode: () => void
 }
 
 export const IMAGE_KEY = 'faultline.image'

@@ -25,15 +25,20 @@ export function loadImage(url: URL, digest: string, program: string): Image {
   // The build escapes other characters, and Latin-1 needs no decoding.
   const script = new Script(readFileSync(url, 'latin1'), { filename: url.href, cachedData: cache?.data })
   const activities = cache === undefined || script.cachedDataRejected ? [] : [...cache.activities]
+  let savedActivities = activities.length
   const versionTag = cachedDataVersionTag()
   const image: Image = {
     digest,
     modules: {},
-    saveCode(activity) {
-      if (folder === undefined || activities.includes(activity)) return
+    noteActivity(activity) {
+      if (!activities.includes(activity)) activities.push(activity)
+      return folder !== undefined && activities.length > savedActivities
+    },
+    saveCode() {
+      if (folder === undefined || activities.length === savedActivities) return
       // After a change of V8's flags, the next process would reject the cache.
       if (cachedDataVersionTag() !== versionTag) return
-      activities.push(activity)
+      savedActivities = activities.length
       writeCacheFile(folder, name, encodeCache({ digest, activities, data: script.createCachedData() }))
     },
   }

@@ -86,6 +86,17 @@ test('a secret that the model loads, tests and sends is masked, and its trace st
   expect(textIn('out').match(SECRET)).toBeNull()
 })
 
+test('a secret that enters the environment after the model has loaded is masked', async () => {
+  const head = `const { env } = process
+    const key = ['s3', 'cr3t-', 'late'].join('')
+    const login = () => {
+      env.LATE_TOKEN = key
+      throw new Error('refused ' + key)
+    }`
+  const { stdout, stderr } = await project({ 'model.ts': model(head, 'login()') }).run(CHECK, 254)
+  expect(stdout + stderr).toMatch(/refused \*{3}/)
+})
+
 const SERVICE = {
   'api.cjs': `const mail = { password: 's3cr3t-source' }
     require('http').createServer(async (request, response) => {
