@@ -1,4 +1,4 @@
-/** The report files of `check`: `--report`, `--html` and `--junit`. */
+/** The report files of `check`: `--report`, `--html`, `--markdown` and `--junit`. */
 import { dirname } from 'node:path'
 import type { CheckFlags, CheckRun } from '../../runner/check/index.js'
 import { expectReplaceable, type OutputFlags } from '../../runner/options/index.js'
@@ -7,7 +7,9 @@ import type { SourceFlags } from '../pages/source-flags.js'
 import { print } from '../print.js'
 import type { DrawnProperties } from '../text/counterexample-text.js'
 
-type ReportFlags = Pick<CheckFlags, 'report' | 'html' | 'junit'> & SourceFlags
+type ReportFlags = Pick<CheckFlags, 'report' | 'html' | 'junit' | 'markdown'> & SourceFlags
+
+const KINDS = { html: 'page', junit: 'junit', markdown: 'review' } as const
 
 const UNFINISHED = 'the check has not finished: it is still running, or it was killed'
 
@@ -17,11 +19,15 @@ export async function writeReportFiles(
   isOverview: boolean,
   drawn: DrawnProperties = new Map(),
 ): Promise<void> {
-  const { report, html, junit } = flags
+  const { report, html, junit, markdown } = flags
   const lines: string[] = []
   if (junit !== undefined) {
     writeReport('junit', junit, (await import('../text/check-junit.js')).checkJunit(run))
     lines.push(`junit: ${junit}`)
+  }
+  if (markdown !== undefined) {
+    writeReport('markdown', markdown, await (await import('../pages/review/index.js')).reviewPage(run, flags.hasSource))
+    lines.push(`markdown: ${markdown}`)
   }
   if (report !== undefined) {
     const { writePages } = await import('../pages/check-pages.js')
@@ -39,29 +45,31 @@ export async function writeReportFiles(
  * Runs a check. The files of an earlier one are replaced at once, so that they
  * are not taken for its result even if the process is killed. If it throws, the files report the error.
  */
-export async function withReportFiles<T>({ html, junit }: ReportFlags, check: () => Promise<T>): Promise<T> {
+export async function withReportFiles<T>({ html, junit, markdown }: ReportFlags, check: () => Promise<T>): Promise<T> {
   // The reader of a pipe expects only one report.
   const existing = (file: string | undefined) =>
     file !== undefined && statOf(file) !== undefined && !isStream(file) ? file : undefined
-  await writeErrorReports({ html: existing(html), junit: existing(junit) }, UNFINISHED)
+  await writeErrorReports({ html: existing(html), junit: existing(junit), markdown: existing(markdown) }, UNFINISHED)
   try {
     return await check()
   } catch (error) {
-    await writeErrorReports({ html, junit }, error instanceof Error ? error.message : String(error))
+    await writeErrorReports({ html, junit, markdown }, error instanceof Error ? error.message : String(error))
     throw error
   }
 }
 
 async function writeErrorReports(
-  { html, junit }: Record<'html' | 'junit', string | undefined>,
+  { html, junit, markdown }: Record<keyof typeof KINDS, string | undefined>,
   message: string,
 ): Promise<void> {
   if (junit !== undefined) writeReport('junit', junit, (await import('../text/check-junit.js')).errorJunit(message))
   if (html !== undefined) writeReport('html', html, (await import('../pages/error-page.js')).errorPage(message))
+  if (markdown !== undefined)
+    writeReport('markdown', markdown, (await import('../pages/review/index.js')).errorReview(message))
 }
 
 /** A trace or another report of this check may have taken the name since the guard accepted it. */
-function writeReport(option: 'html' | 'junit', file: string, text: string): void {
-  expectReplaceable(`--${option}`, file, option === 'html' ? 'page' : 'junit')
+function writeReport(option: keyof typeof KINDS, file: string, text: string): void {
+  expectReplaceable(`--${option}`, file, KINDS[option])
   writeText(file, text)
 }

@@ -12,6 +12,7 @@ import { outputNamer, relativeTo, traceName, writeText } from '../../runner/plat
 import type { Trace } from '../../traces/index.js'
 import { codeNotes } from '../../traces/render/index.js'
 import { type DrawnProperties, runsToDraw, unexpectedRuns } from '../text/counterexample-text.js'
+import { exemptionsOf } from '../text/exemptions.js'
 import { scriptRuns } from '../text/script-text.js'
 import { NO_MODEL_NOTICE, type Overview } from './html.js'
 import { indexPage } from './index-page.js'
@@ -158,7 +159,9 @@ export async function singlePage(
   if (culprit === undefined) return selfContainedIndex(folder, run, content)
   const name = nameIn(culprit)
   const hasMore =
-    run.outcomes.length > 1 || culprit.properties.some((each) => each.name !== name && each.verdict !== 'valid')
+    run.outcomes.length > 1 ||
+    exemptionsOf(culprit.target.suite, [culprit]).length > 0 ||
+    culprit.properties.some((each) => each.name !== name && each.verdict !== 'valid')
   const index = hasMore ? await selfContainedIndex(folder, run, content) : undefined
   const overview = index === undefined ? undefined : { html: index }
   const page =

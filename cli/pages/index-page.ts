@@ -3,7 +3,7 @@
  * bugs. Protocols with violations come first.
  */
 
-import { modelKind } from '../../kernel/index.js'
+import { modelKind, protocolName } from '../../kernel/index.js'
 import { isLiveness } from '../../properties/index.js'
 import {
   type CheckContext,
@@ -36,6 +36,7 @@ import {
 } from '../../runner/summary/index.js'
 import { findTitle, propertyTitle } from '../../traces/index.js'
 import { count } from '../../traces/render/index.js'
+import { EXEMPTIONS_TITLE, exemptionsOf } from '../text/exemptions.js'
 import { levelsReason, passedLevelsText } from '../text/expectations.js'
 import { assumesText, provedScopeTexts, uncheckedLead, uncheckedSettings } from '../text/scope-text.js'
 import { asset, isolatedHtml, page } from './html.js'
@@ -50,7 +51,7 @@ export function indexPage(run: CheckRun, runs: RunLinks, embedded?: ReadonlyMap<
   const suites = [...new Set(outcomes.map(({ target }) => target.suite))]
   const free = uniqueNamer()
   const protocols = suites.map((suite) => {
-    const { name } = suite.protocol.definition
+    const name = protocolName(suite.protocol)
     const own = outcomes.filter(({ target }) => target.suite === suite)
     return {
       name,
@@ -198,7 +199,8 @@ function section(
   runs: RunLinks,
   context: CheckContext,
 ): string {
-  const { name, source } = own[0]!.target.suite.protocol.definition
+  const { suite } = own[0]!.target
+  const [name, { source }] = [protocolName(suite.protocol), suite.protocol.definition]
   const [bugs, configs] = [
     own.filter(({ target }) => target.caughtBy !== null),
     own.filter(({ target }) => target.caughtBy === null),
@@ -211,6 +213,12 @@ function section(
     file === null ? '' : `<p class="soft">${isolatedHtml(file)}</p>`,
     source === undefined ? '' : `<p class="soft">${isolatedHtml(source)}</p>`,
     propertiesHtml(configs, runs),
+    propertyGroupHtml(
+      EXEMPTIONS_TITLE,
+      exemptionsOf(suite, configs).map(({ title, status, reason }) =>
+        row(isolatedHtml(title), `<p><b>${isolatedHtml(status)}</b>${reason && `: ${isolatedHtml(reason)}`}</p>`),
+      ),
+    ),
     ...[reliance ?? '', assumes && `Assumes ${assumes}.`, ...provedScopeTexts(configs)].map(
       (text) => text && `<p class="soft">${isolatedHtml(text)}</p>`,
     ),

@@ -28,15 +28,23 @@ export function changeLines(outcomes: readonly Changed[], style: Style): string[
   if (base === undefined) return []
   const all = outcomes.flatMap((each) => findingsOf(each, outcomes.length > 1 ? ` in ${configName(each.target)}` : ''))
   const shown = isVerbose() ? all : mostTelling(all)
-  const onlyErrors = outcomes.some(({ target }) => errorBudgetOf(target) > 0) ? ' other than errors' : ''
   const basis = [
     `base: ${base}`,
-    ...(shown.some(({ type }) => type !== 'gain') ? [`sampled in runs without faults${onlyErrors}`] : []),
+    ...(shown.some(({ type }) => type !== 'gain') ? [samplingText(outcomes)] : []),
     ...(shown.length < all.length ? [`--verbose lists ${all.length - shown.length} more`] : []),
   ]
   const lines = [...shown.map(({ text }) => escapeInvisible(text)), style.colors.dim(basis.join('; '))]
   return labelledLines('Change', lines, style)
 }
+
+/** Every gain and cost, each with what it rests on. */
+export const changeFindings = (outcomes: readonly Changed[]): string[] =>
+  outcomes
+    .flatMap((each) => findingsOf(each, ` in ${configName(each.target)}`, true))
+    .map(({ type, text }) => (type === 'gain' ? text : `${text}, ${samplingText(outcomes)}`))
+
+const samplingText = (outcomes: readonly Changed[]): string =>
+  `sampled in runs without faults${outcomes.some(({ target }) => errorBudgetOf(target) > 0) ? ' other than errors' : ''}`
 
 /** The first of each type comes first, so that advantages never crowd out a price. */
 function mostTelling(all: readonly Finding[]): Finding[] {
@@ -45,10 +53,10 @@ function mostTelling(all: readonly Finding[]): Finding[] {
   return [...new Set([...firsts, ...distinct])].slice(0, FINDINGS_MAX)
 }
 
-function findingsOf({ target, change }: Changed, where: string): Finding[] {
+function findingsOf({ target, change }: Changed, where: string, namesAll = isVerbose()): Finding[] {
   if (change === undefined) return []
   const titles = change.gained.map((name) => `'${findTitle(target.suite.properties, name)}'`)
-  const subjects = isVerbose() || titles.length < 2 ? titles : [`${titles[0]} and ${titles.length - 1} more`]
+  const subjects = namesAll || titles.length < 2 ? titles : [`${titles[0]} and ${titles.length - 1} more`]
   const gains = subjects.map(
     (subject): Finding => ({ type: 'gain', subject, text: `gained ${subject}: proved${where} (base: violated)` }),
   )

@@ -1,5 +1,5 @@
-/** `faultline list --markdown`: the catalogue as Markdown, with the recorded results of exhaustive searches. */
-import { BUDGETS, type Budgets, System } from '../../kernel/index.js'
+/** `faultline list --markdown`: suites as Markdown, with the recorded results of exhaustive searches. */
+import { BUDGETS, type Budgets, isShipped, protocolName, System } from '../../kernel/index.js'
 import { type AnyProperty, expectationOf, propertiesFor, type Suite } from '../../properties/index.js'
 import {
   type Exhaustive,
@@ -12,17 +12,21 @@ import {
 import { levelsAmong } from '../../properties/oracles/lattices/index.js'
 import { changedBaseOf } from '../../runner/loading/index.js'
 import { findTitle, propertyTitle } from '../../traces/index.js'
-import { withCommas } from '../../traces/render/index.js'
+import { escapeInvisible, withCommas } from '../../traces/render/index.js'
 import { descriptionOf, designsIn } from '../descriptions/index.js'
 import { FAMILY_PROTOCOLS } from '../families.js'
+import { plainText } from '../pages/review/markdown.js'
 import { configAnomalies } from './anomalies.js'
+import { exemptionsOf } from './exemptions.js'
 import { levelsReason, levelsText, partitionLevels } from './expectations.js'
 import { listedSettings } from './listed-settings.js'
 import { designSettings } from './settings.js'
 import { designText } from './settings-text.js'
 
 export function listMarkdown(suites: readonly Suite[]): string {
-  const families = FAMILY_PROTOCOLS.flatMap((main) => suites.filter(({ protocol }) => protocol.name === main.protocol))
+  const families = FAMILY_PROTOCOLS.flatMap((main) =>
+    suites.filter(({ protocol }) => protocolName(protocol) === main.protocol),
+  )
   const others = suites.filter((suite) => !families.includes(suite))
   const overviews =
     families.length === FAMILY_PROTOCOLS.length && others.length > 0
@@ -36,19 +40,36 @@ export function listMarkdown(suites: readonly Suite[]): string {
   return `${[
     '# Models',
     ...overviews,
-    'This page is printed by `npx faultline list --markdown`, from the suites in `properties/suites/`; a test holds it to that.\n' +
+    'This page is printed by `npx faultline list --markdown`.\n' +
       'Bounds are the budgets of a configuration: how often each fault may happen, timers fire, and clients give up. States are\n' +
       'those that `npx faultline exhaust <protocol> --config <name>` visits: all of them, or all up to the first violation.\n' +
       'Proved means that every safety property that is expected to hold does so in all states; add `--all` to continue after an expected violation,\n' +
       'and `--search symbolic` where it says so. Sampled means that no proof is on record.\n' +
-      'A [lemma](../docs/guide/contracts.md) is a fact about internals, which a variant may waive. The other properties are the contract.\n' +
-      'Levels are those of `docs/real-systems/isolation.md`. A property that is not refuted may hold only for the workload of that configuration.',
+      'A lemma is a fact about internals, which a variant may waive. The other properties are the contract.\n' +
+      'A property that is not refuted may hold only for the workload of that configuration.',
     ...[...families, ...others].map(section),
   ].join('\n\n')}\n`
 }
 
-const cell = (text: string) => text.replaceAll('|', '\\|').replaceAll('\n', ' ')
-const code = (text: string) => `\`${text}\``
+const cell = (text: string) =>
+  text.replace(/\\.|\|/gs, (found) => (found === '|' ? '\\|' : found)).replaceAll('\n', ' ')
+
+function code(text: string): string {
+  const longestRun = Math.max(0, ...(text.match(/`+/g) ?? []).map(({ length }) => length))
+  const [fence, gap] = ['`'.repeat(longestRun + 1), longestRun > 0 ? ' ' : '']
+  return fence + gap + escapeInvisible(text) + gap + fence
+}
+
+/** The texts of shipped suites are Markdown, and those of a user are plain text. */
+const prose = ({ protocol }: Suite, text: string): string =>
+  protocol.variant === null && isShipped(protocol) ? text : plainText(text)
+
+/** As GitHub derives it from a heading. */
+const anchorOf = (heading: string): string =>
+  heading
+    .toLowerCase()
+    .replace(/[^\p{L}\p{N}_ -]/gu, '')
+    .replaceAll(' ', '-')
 
 function table(head: readonly string[], rows: readonly (readonly string[])[]): string {
   const line = (cells: readonly string[]) => `| ${cells.map(cell).join(' | ')} |`
@@ -58,25 +79,26 @@ function table(head: readonly string[], rows: readonly (readonly string[])[]): s
 function overview(suites: readonly Suite[]): string {
   return table(
     ['protocol', 'what it shows', 'configurations', 'properties', 'planted bugs'],
-    suites.map(({ protocol, summary = '', properties, variants }) => [
-      `[${code(protocol.name)}](#${protocol.name})`,
-      summary,
-      `${Object.keys(protocol.definition.configs).length}`,
-      `${properties.length}`,
-      `${variants.length}`,
+    suites.map((suite) => [
+      `[${code(protocolName(suite.protocol))}](#${anchorOf(protocolName(suite.protocol))})`,
+      prose(suite, suite.summary ?? ''),
+      `${Object.keys(suite.protocol.definition.configs).length}`,
+      `${suite.properties.length}`,
+      `${suite.variants.length}`,
     ]),
   )
 }
 
 function section(suite: Suite): string {
-  const { name, definition } = suite.protocol
+  const { definition } = suite.protocol
+  const exemptions = exemptionsOf(suite).map(({ title, status, reason }) => [title, status, reason].map(plainText))
   const smaller = suite.exhaustive.filter((one) => one.name !== one.config)
   const { differs, leftOut } = descriptionOf(suite) ?? {}
   const hasSource = definition.source !== undefined && changedBaseOf(suite) === undefined
   const parts = [
-    `## ${name}`,
+    `## ${prose(suite, protocolName(suite.protocol))}`,
     ...introduction(suite),
-    ...(hasSource ? [`Source: ${definition.source}.`] : []),
+    ...(hasSource ? [`Source: ${prose(suite, definition.source!)}.`] : []),
     ...(differs === undefined ? [] : [`Differences: ${differs}`]),
     ...(leftOut === undefined ? [] : [`Left out: ${leftOut}`]),
     ...designsIn(suite).map(({ config, bug, title, source }) => {
@@ -88,7 +110,7 @@ function section(suite: Suite): string {
       [
         ...[...listedSettings(suite.protocol)].map(([config, settings]) => configRow(suite, config, settings)),
         ...smaller.map((one) => [
-          `${code(one.name)}: ${code(one.config)}, ${one.large ? 'a [long proof](../docs/examples/raft.md)' : 'smaller'}`,
+          `${code(one.name)}: ${code(one.config)}, ${one.large ? 'a long proof' : 'smaller'}`,
           settingsOf(suite, one),
           boundsOf(suite, one),
           '',
@@ -97,6 +119,7 @@ function section(suite: Suite): string {
       ],
     ),
     propertiesTable(suite),
+    ...(exemptions.length === 0 ? [] : [table(['property', 'status', 'reason'], exemptions)]),
     ...(suite.variants.length === 0 ? [] : [bugsTable(suite)]),
   ]
   return parts.join('\n\n')
@@ -110,10 +133,10 @@ function introduction(suite: Suite): string[] {
     entries.length === 0 ? [] : [lead, entries.map(([name, text]) => `- ${code(name)}: ${text}`).join('\n')]
   return [
     ...list('Roles:', Object.entries(roles)),
-    ...list('Named rules, which a [variant](../docs/guide/variants.md) can replace:', Object.entries(rules)),
+    ...list('Named rules, which a variant can replace:', Object.entries(rules)),
     ...list(
       'What can go wrong, by configuration:',
-      configAnomalies(suite).map(({ config, cause }) => [config!, cause]),
+      configAnomalies(suite).map(({ config, cause }) => [config!, prose(suite, cause)]),
     ),
   ]
 }
@@ -130,7 +153,7 @@ function configRow(suite: Suite, config: string, settings: string): string[] {
     code(config),
     settings === '' ? '' : code(settings),
     boundsOf(suite, { name: config, config }),
-    [...refutedLevels, ...refuted].join('; '),
+    prose(suite, [...refutedLevels, ...refuted].join('; ')),
     evidenceOf(suite, config),
   ]
 }
@@ -169,7 +192,7 @@ function propertiesTable(suite: Suite): string {
   const { levels, others } = partitionLevels(suite)
   const names = levels.map(({ name }) => name).join(', ')
   const row = (property: AnyProperty) => [
-    propertyTitle(property),
+    prose(suite, propertyTitle(property)),
     property.lemma ? `${property.kind}, lemma` : property.kind,
     property.only === undefined ? 'all' : property.only.map(code).join(', '),
   ]
@@ -179,13 +202,14 @@ function propertiesTable(suite: Suite): string {
   )
 }
 
-function bugsTable({ variants, properties }: Suite): string {
+function bugsTable(suite: Suite): string {
+  const { variants, properties } = suite
   return table(
     ['planted bug', 'what it is', 'caught by', 'in', 'shortest', 'states up to it'],
     variants.map(({ protocol, about = '', caughtBy, config, shortest, exhaustive }) => [
       code(String(protocol.variant)),
-      about,
-      findTitle(properties, caughtBy),
+      prose(suite, about),
+      prose(suite, findTitle(properties, caughtBy)),
       code(config),
       shortest === undefined ? '' : `${shortest} steps`,
       exhaustive[0]?.found === undefined ? '' : withCommas(exhaustive[0].found.distinct),

@@ -37,7 +37,7 @@ export const targetHeading = (target: Target, { colors, dot }: Style): string =>
 const shownTitle = (property: Pick<PropertyVerdict, 'name' | 'title'>): string =>
   escapeInvisible(propertyTitle(property))
 
-const ROW_ORDER: Readonly<Record<PropertyOutcome, number>> = {
+export const ROW_ORDER: Readonly<Record<PropertyOutcome, number>> = {
   'unexpected-violation': 0,
   'undeclared-violation': 0,
   'unattributed-violation': 0,

@@ -143,8 +143,14 @@ export async function findEdit(
   }
 }
 
-/** The entries in the calls of `variant` that made the protocol. They locate one that is not a function, or whose code is not known. */
-function variantCalls(protocol: AnyProtocol, replayed: InstrumentedRun | undefined): SourceChange[] {
+/** The entries of the protocol's patches. They locate one that is not a function, or whose code is not known. */
+const variantCalls = (protocol: AnyProtocol, replayed: InstrumentedRun | undefined): SourceChange[] =>
+  variantPatches(protocol, replayed).flatMap(({ source, node }) =>
+    likeliestEntries(node).map((node) => ({ source, node })),
+  )
+
+/** The patches in the calls of `variant` that made the protocol, the last one first. */
+export function variantPatches(protocol: AnyProtocol, replayed?: InstrumentedRun): SourceChange[] {
   return lineageOf(protocol)
     .filter(({ variant }) => variant !== null)
     .flatMap((each) => {
@@ -156,7 +162,7 @@ function variantCalls(protocol: AnyProtocol, replayed: InstrumentedRun | undefin
           .filter((node) =>
             line === undefined ? stringOf(node.arguments![1]) === each.variant : source.locate(node).line === line,
           )
-          .flatMap((call) => likeliestEntries(call.arguments![2]!).map((node) => ({ source, node }))),
+          .map((call) => ({ source, node: call.arguments![2]! })),
       )
     })
 }
@@ -177,7 +183,7 @@ function replacedEntries(patch: SyntaxNode): SyntaxNode[] {
     : [patch]
 }
 
-function changesSinceCopy(source: SourceFile): SourceChange[] {
+export function changesSinceCopy(source: SourceFile): SourceChange[] {
   const parts = source.file.split(/[\\/]/)
   const original = shippedSourceOf(source.file)
   return original === undefined || parts.at(-3) === 'properties' ? [] : changedCode(source, original)

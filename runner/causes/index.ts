@@ -1,5 +1,6 @@
 /** Relates results to the user's source: the code behind the steps of a counterexample, and the lines to look at. */
 export type { WithCode } from './add-code.js'
+export { type DesignEdits, designEditsOf } from './design-edits.js'
 export { findDurableHint } from './durable-hint.js'
 export type { ExplainOutput } from './explain.js'
 export { pageNamer } from './instrumented-model.js'

@@ -86,6 +86,10 @@ export const CHECK_MODES = defineModes({
     embedData: ALL_MODES,
     report: { in: ['default', 'show', 'path'], refusedIn: { shard: WRITTEN_BY_MERGE, vary: true, against: true } },
     junit: { in: ['default', 'path'], refusedIn: { shard: WRITTEN_BY_MERGE, vary: true, against: true, show: true } },
+    markdown: {
+      in: ['default', 'path'],
+      refusedIn: { shard: WRITTEN_BY_MERGE, vary: true, against: true, show: true },
+    },
     out: { in: ['default', 'vary', 'against', 'show', 'path'], refusedIn: { shard: WRITTEN_BY_MERGE } },
     database: ALL_MODES,
 

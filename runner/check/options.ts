@@ -102,6 +102,9 @@ export const CHECK_OPTIONS = {
     ...SOURCE_OPTION,
     report: flagOnly(folderWith({ 'index.html': 'page' }), 'write an HTML index, and one page per counterexample'),
     junit: flagOnly(outputFile('junit'), 'write JUnit XML', { see: 'guide/running-checks.md#junit' }),
+    markdown: flagOnly(outputFile('review'), 'write one page for a design review', {
+      see: 'guide/running-checks.md#reports',
+    }),
     ...TRACE_FILE_OPTIONS,
   }),
   ...inGroup('Repeating one run', {

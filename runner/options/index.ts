@@ -36,3 +36,4 @@ export { ALL_MODES, type CommandModes, defineModes, enforceCombinations, enforce
 export { type OptionType, optionTypes, type WordParser } from './option-types.js'
 export type { Shard } from './shard.js'
 export type { CallOptions, FileUrl, PathOrUrl, RunProgress, ShardOptions, SuiteOrName } from './types.js'
+export { sealReview } from '../platform/output-kinds.js'

@@ -3,7 +3,8 @@
  * an output of its own kind. Every pattern begins at the first line, and needs something there that no user and no other tool
  * writes. It must go on matching what earlier releases wrote, unless that cannot be told from a file of the user's.
  */
-import { closeSync, fstatSync, openSync, readSync } from 'node:fs'
+import { createHash } from 'node:crypto'
+import { closeSync, fstatSync, openSync, readFileSync, readSync } from 'node:fs'
 import { statOf } from './file-status.js'
 import { isStream } from './files.js'
 
@@ -12,7 +13,13 @@ interface OutputKindDetails {
   readonly noun: string
   /** Each matches the ends of a file of this kind, as `endsOf` returns them. */
   readonly patterns: readonly RegExp[]
+  /** For a kind that people add their own text to. It gets the whole file. */
+  readonly isUnedited?: (text: string) => boolean
 }
+
+/** Ends a review page with the digest of its text, by which a later check knows that nobody has edited it. */
+export const sealReview = (text: string): string =>
+  `${text}<!-- written by faultline check --markdown: ${createHash('sha256').update(text).digest('hex').slice(0, 16)} -->\n`
 
 const OUTPUT_KINDS = {
   page: {
@@ -22,6 +29,11 @@ const OUTPUT_KINDS = {
     ],
   },
   junit: { noun: 'a JUnit report', patterns: [/^<\?xml .*\n<testsuites name="faultline" /] },
+  review: {
+    noun: 'an unedited review page',
+    patterns: [/^# Faultline check\n/],
+    isUnedited: (text) => text === sealReview(text.slice(0, text.lastIndexOf('<!--'))),
+  },
   trace: { noun: 'a trace', patterns: [/^\{\s*"format":\s*"faultline-(machine-)?trace"/] },
   checkpoint: { noun: 'a checkpoint', patterns: [/^\{"format":"faultline-checkpoint"/] },
   export: {
@@ -65,8 +77,13 @@ export function isReplaceable(file: string, kind: OutputKind): boolean {
   if (status?.isDirectory()) return false
   if (status === undefined || status.size === 0 || isStream(file)) return true
   const ends = endsOf(file)
-  return ends !== undefined && OUTPUT_KINDS[kind].patterns.some((pattern: RegExp) => pattern.test(ends))
+  const { patterns, isUnedited }: OutputKindDetails = OUTPUT_KINDS[kind]
+  if (ends === undefined || !patterns.some((pattern) => pattern.test(ends))) return false
+  return isUnedited === undefined || isUnedited(withUnixLineEnds(readFileSync(file)))
 }
+
+/** Git may have changed the line ends of a committed output. */
+const withUnixLineEnds = (bytes: Buffer): string => bytes.toString().replaceAll('\r\n', '\n')
 
 const END_BYTES = 2 ** 16
 
@@ -80,8 +97,7 @@ function endsOf(file: string): string | undefined {
     const headBytes = readSync(descriptor, bytes, 0, Math.min(size, END_BYTES), 0)
     const tailBytes = bytes.length - headBytes
     readSync(descriptor, bytes, headBytes, tailBytes, size - tailBytes)
-    // Git may have changed the line ends of a committed output.
-    return bytes.toString().replaceAll('\r\n', '\n')
+    return withUnixLineEnds(bytes)
   } catch {
     return undefined
   } finally {

@@ -12,6 +12,7 @@ import { toMermaid } from './mermaid.js'
 import { toShiViz } from './shiviz.js'
 
 export { ExportError, type Exported, type ExportName, exportFormats, exportNames, type PageExport } from './formats.js'
+export { fenceCode, markdownText } from './markdown.js'
 
 const WRITERS: Readonly<Record<ExportName, (trace: Trace, options?: ExportOptions) => Exported>> = {
   mermaid: (trace) => toMermaid(reportOf(trace)),

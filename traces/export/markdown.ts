@@ -82,9 +82,9 @@ export function markdownText(text: string): string {
 }
 
 /** Wraps code in a fence longer than any run of backticks in it. */
-function fenceCode(code: string): string {
+export function fenceCode(code: string, language = 'sh'): string {
   const fence = '`'.repeat(Math.max(3, ...[...code.matchAll(/`+/g)].map(([ticks]) => ticks.length + 1)))
-  return `${fence}sh\n${code}\n${fence}`
+  return `${fence}${language}\n${code}\n${fence}`
 }
 
 /** Turns numbered sentences into an ordered list, and indented ones into bullets. */

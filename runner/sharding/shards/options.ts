@@ -25,6 +25,7 @@ export const MERGE_OPTIONS = {
     ...SOURCE_OPTION,
     report: described(CHECK_OPTIONS.report, 'for check: write an HTML index, and one page per counterexample'),
     junit: described(CHECK_OPTIONS.junit, 'for check: write JUnit XML'),
+    markdown: described(CHECK_OPTIONS.markdown, 'for check: write one page for a design review'),
     /** Write counterexamples, or the invalid parts of histories, to this folder. Default: no files are written. */
     out: option(folder, 'where to write traces, or the cores of invalid histories'),
     /** False keeps the merge from replaying and saving failures in `.faultline/`. Default: as in the shards. */
@@ -49,6 +50,7 @@ export const MERGE_MODES = defineModes({
     embedData: ALL_MODES,
     report: { in: ['check'], refusedIn: { vary: true, history: 'use --html <file>' } },
     junit: { in: ['check'], refusedIn: { vary: true, history: true } },
+    markdown: { in: ['check'], refusedIn: { vary: true, history: true } },
     out: ALL_MODES,
     database: ALL_MODES,
   },

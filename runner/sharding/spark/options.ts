@@ -37,7 +37,18 @@ export const SPARK_CHECK_OPTIONS = {
     shards: flagOnly(integer(1, SHARDS_MAX), 'the number of shards', { defaultText: 'one per executor core' }),
   }),
   ...SHARED_CHECK_OPTIONS,
-  ...pickOptions(CHECK_OPTIONS, 'modelFile', 'memoryLimit', 'html', 'hasSource', 'embedData', 'report', 'junit', 'out'),
+  ...pickOptions(
+    CHECK_OPTIONS,
+    'modelFile',
+    'memoryLimit',
+    'html',
+    'hasSource',
+    'embedData',
+    'report',
+    'junit',
+    'markdown',
+    'out',
+  ),
 }
 
 export const SPARK_HISTORY_OPTIONS = {

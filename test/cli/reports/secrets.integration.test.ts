@@ -10,7 +10,7 @@ import { faultline, folder, LONG } from '../run.js'
 /** Every secret starts with this, so that one that was cut short is found too. */
 const SECRET = /.{0,60}s3cr3t.{0,20}/g
 const CHECK = 'check model.ts --workers 1 --no-database --runs 20 --out traces'
-const FILES = '--html out/page.html --report out/pages --junit out/junit.xml'
+const FILES = '--html out/page.html --report out/pages --junit out/junit.xml --markdown out/review.md'
 
 const unpacked = (text: string): string =>
   text.replace(/(?<=>)H4sI[^<]+/g, (part) => unpacked(gunzipSync(Buffer.from(part, 'base64')).toString()))

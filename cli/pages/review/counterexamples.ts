@@ -1,0 +1,61 @@
+/** The counterexamples of a review page, drawn as in the terminal: one for each violated property of a suite. */
+import type { CheckContext, TargetOutcome } from '../../../runner/check/index.js'
+import { counterexampleNotes } from '../../../runner/counterexamples/index.js'
+import { contractFirst } from '../../../runner/summary/index.js'
+import { findTitle, renderTrace } from '../../../traces/index.js'
+import { PLAIN_RENDERING } from '../../../traces/render/index.js'
+import { groupBySchedule, replayHint, type SharedRun } from '../../text/counterexample-text.js'
+import { scriptRuns } from '../../text/script-text.js'
+import { scopeNotes, shownTrace } from '../page-data.js'
+import { codeBlock, heading } from './markdown.js'
+import { configLabel } from './verdicts.js'
+
+interface ShownRun extends SharedRun {
+  readonly outcome: TargetOutcome
+  readonly isExpected: boolean
+  readonly lemma: boolean
+}
+
+function runsOf(outcome: TargetOutcome): ShownRun[] {
+  const isUnexpected = (name: string): boolean =>
+    outcome.properties.some((each) => each.name === name && each.expected === 'holds')
+  const scripts = scriptRuns(outcome).map((trace) => ({ names: [trace.property.name], trace }))
+  return [...groupBySchedule(outcome.counterexamples, isUnexpected), ...scripts].map((run) => ({
+    ...run,
+    outcome,
+    isExpected: !isUnexpected(run.names[0]!),
+    lemma: run.names.every((name) => outcome.properties.some((each) => each.name === name && each.lemma)),
+  }))
+}
+
+/** Unexpected violations come first, those of the contract before those of lemmas, and shorter runs before longer ones. */
+export function counterexampleBlocks(
+  outcomes: readonly TargetOutcome[],
+  { files }: CheckContext,
+  hasSource: boolean,
+): string[] {
+  const runs = outcomes
+    .flatMap(runsOf)
+    .sort(
+      (a, b) =>
+        Number(a.isExpected) - Number(b.isExpected) ||
+        contractFirst(a, b) ||
+        a.trace.steps.length - b.trace.steps.length,
+    )
+  const shown = new Set<string>()
+  return runs.flatMap(({ names, trace, outcome, isExpected }) => {
+    if (names.every((name) => shown.has(name))) return []
+    for (const name of names) shown.add(name)
+    const name = names[0]!
+    const notes = [...scopeNotes(outcome), ...counterexampleNotes(outcome, trace, outcome.advice?.get(name))]
+    const code = hasSource ? outcome.code?.get(name) : undefined
+    const diagram = codeBlock('text', renderTrace({ ...shownTrace(trace, hasSource), code }, PLAIN_RENDERING, notes))
+    const replay = replayHint(names, files.get(outcome))
+    const titles = names.map((each) => findTitle(outcome.properties, each))
+    return [
+      heading(4, `${isExpected ? 'Expected: ' : ''}${titles.join('; ')}, in ${configLabel(outcome)}`),
+      ...(isExpected ? ['<details><summary>The run</summary>', diagram, '</details>'] : [diagram]),
+      replay === undefined ? '' : codeBlock('sh', replay),
+    ]
+  })
+}
