@@ -1,5 +1,6 @@
 /** Exports for other folders. They are not part of the public `index.ts`. */
 export { namesAccepting } from './accepted-operations.js'
+export { eachLine, lineOf } from './bytes/lines.js'
 export { defaultCheckFor, findUnsupportedQuery, isTransactional, nilReadNotes } from './check-defaults.js'
 export {
   edgeSentences,
@@ -18,7 +19,7 @@ export { copyResults, findBlankReads, findMissingResults, isSameRun } from './mi
 export { originOf, rememberOrigin } from './origins.js'
 export { placeOfTransaction, placeText } from './places.js'
 export { expandRangeReads } from './range-reads.js'
-export { readRecorded } from './read.js'
+export { openText, readRecorded } from './read.js'
 export { Collector, type Recorded } from './recorded.js'
 export { peek, sourceLocation } from './source.js'
 export { isLogStepList, isTransaction } from './steps.js'

@@ -80,8 +80,14 @@ function openSource(given: Source, named: HistoryFormat | undefined) {
   const { head, source } = peek(given)
   const format = named ?? recognise(head)
   if (format !== undefined && binary.includes(format)) return { head, source, format }
-  const text = peek({ ...source, chunks: withNewlines(asUtf8(source.chunks, head, source.file)) })
+  const text = peek(openText(source))
   return { ...text, format: named ?? recognise(text.head) }
+}
+
+/** Returns the source as UTF-8 without a byte order mark, in which each line ends with LF or CRLF. */
+export function openText(given: Source): Source {
+  const { head, source } = peek(given)
+  return { ...source, chunks: withNewlines(asUtf8(source.chunks, head, source.file)) }
 }
 
 function recognise(bytes: Uint8Array): HistoryFormat | undefined {

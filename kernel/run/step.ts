@@ -30,8 +30,11 @@ export function stepEffects(system: System, before: State, choice: ChosenEvent):
 
 /** Histories are kept in normal form, so a new event need not be the last. */
 function newEvents({ histories, at }: System, before: State, after: State): HistoryEvent[] {
-  const old = [...histories.eventsOf(before[at.history]!)]
-  const added = histories.eventsOf(after[at.history]!).filter((event) => {
+  if (before[at.history] === after[at.history]) return []
+  const [earlier, later] = [histories.eventsOf(before[at.history]!), histories.eventsOf(after[at.history]!)]
+  const shared = later.findIndex((event, i) => event !== earlier[i])
+  const old = earlier.slice(shared)
+  const added = later.slice(shared).filter((event) => {
     const index = old.indexOf(event)
     if (index >= 0) old.splice(index, 1)
     return index < 0

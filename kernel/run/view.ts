@@ -79,6 +79,7 @@ function viewAt(system: System, cursor: Cursor, listInFlight: (state: State) => 
   }
   const observers = observerTable(system.observers.names, (index) => {
     cursor.onRead(OBSERVERS - index)
+    system.viewed.observers = true
     return system.observers.valueOf(cursor.state[at.observers]!, index)
   })
   const view = trapUnknownReads({ nodes })
@@ -88,6 +89,7 @@ function viewAt(system: System, cursor: Cursor, listInFlight: (state: State) => 
   Object.assign(view, { observers })
   defineLazy(view, 'history', () => {
     cursor.onRead(at.history)
+    system.viewed.history = true
     return watchArray(system.histories.eventsOf(cursor.state[at.history]!), HISTORY)
   })
   defineLazy(view, 'time', () => {
@@ -97,6 +99,7 @@ function viewAt(system: System, cursor: Cursor, listInFlight: (state: State) => 
   })
   defineLazy(view, 'inFlight', () => {
     cursor.onRead(NETWORK)
+    system.viewed.inFlight = true
     return watchArray(listInFlight(cursor.state), IN_FLIGHT)
   })
   const isUp = (id: NodeId): boolean => system.isUp(cursor.state, positionOf(id))

@@ -18,7 +18,7 @@ export type MachineProperty<View> =
   | LivenessProperty<View>
   | ScriptProperty<View>
 
-export interface MachineSuite {
+export interface MachineSuite<_Machine = unknown> {
   readonly machine: AnyMachine
   readonly properties: readonly MachineProperty<never>[]
   /** The configurations in which only a proof counts as a pass. */
@@ -54,7 +54,7 @@ export function machineSuite<C extends object, V extends Variables>(
   machine: Machine<C, V>,
   properties: readonly Property<MachineView<Machine<C, V>>>[],
   options: Pick<SuiteOptions<never>, 'proved' | 'accepted'> = {},
-): MachineSuite {
+): MachineSuite<Machine<C, V>> {
   const { name, definition } = machine
   new Declaration(machineSuite).checkOptions(`${name}: machineSuite`, options, ['proved', 'accepted'])
   const configs = Object.keys(definition.configs)

@@ -5,7 +5,7 @@ import type { Predicate } from './property-types.js'
 import type { EventOf } from './step.js'
 
 /** A value of which any field may be left out, at any depth. An array stands for a list or a set too. */
-type Pattern<Value> = unknown extends Value
+export type Pattern<Value> = unknown extends Value
   ? unknown
   : Value extends object
     ? Value | (Value extends Iterable<infer Element> ? CollectionPattern<Value, Element> : FieldsPattern<Value>)

@@ -1,4 +1,5 @@
 /** `history`: its input files, their verdicts and its result. */
+export { chunksOf } from './bytes.js'
 export type { HistoryCore, LaneNote, LaneOperation, LaneRow } from './core.js'
 export { checkNamed, expectKnown, type HistoryFlags, isolationChecks } from './flags.js'
 export { historyInput, readSource } from './input.js'

@@ -102,7 +102,8 @@ export class SystemSteps {
 
   initialAnswer(state: State): StepAnswer {
     if (!this.#hasStarted(state)) return true
-    const answer = this.judge.initialAnswer(this.#stateOf(state))
+    // A resumed run begins wherever an earlier one has led.
+    const answer = this.system.initial !== this.system.origin || this.judge.initialAnswer(this.#stateOf(state))
     return answer === true ? (this.#violatingLoop(state)?.answer ?? true) : answer
   }
 

@@ -52,11 +52,18 @@ interface AcceptingNode {
   readonly definition: ErasedRole
 }
 
-type DeclaredOperation = { f: string; key?: Json; value?: Json; at?: string | string[] }
+/** `$identity` keeps the names that an operation had in a real system, because messages carry them and handlers compare them. */
+type DeclaredOperation = {
+  f: string
+  key?: Json
+  value?: Json
+  at?: string | string[]
+  $identity?: { id: OpId; client: string }
+}
 
 // The limits follow from the bits of an `invoke` event and of a client's word.
-const CLIENTS_MAX = 4_096
-const OPERATIONS_MAX = 250
+export const CLIENTS_MAX = 4_096
+export const OPERATIONS_MAX = 250
 
 export function makeWorkload(location: string, given: unknown, nodes: readonly AcceptingNode[]): ClientWorkload {
   if (!Array.isArray(given) || !given.every(Array.isArray))
@@ -123,13 +130,14 @@ function makeClient(
     throw new ModelError(location, `expected at most ${OPERATIONS_MAX} operations per client, got ${entries.length}`)
   const name = `client${client + 1}`
   return entries.map((declared, position) => {
-    const entry = { id: `${name}#${position + 1}` as OpId, client, position }
-    const options = declared.map(({ at, ...request }, option): WorkloadOperation => {
+    const identity = declared[0]?.$identity ?? { id: `${name}#${position + 1}` as OpId, client: name }
+    const entry = { id: identity.id, client, position }
+    const options = declared.map(({ at, $identity: _, ...request }, option): WorkloadOperation => {
       const path = `workload[${client}][${position}]${declared.length > 1 ? `.anyOf[${option}]` : ''}`
       const flaw = findFlaw(request, path, true)
       if (flaw) throw new ModelError(location, `${flaw.path}: ${flaw.problem}`)
       const accepting = acceptingNodes(location, `${entry.id} (${request.f})`, request.f, at, nodes)
-      const invocation = deepFreeze({ ...request, id: entry.id, client: name })
+      const invocation = deepFreeze({ ...request, ...identity })
       return { ...(toJson(request) as DeclaredOperation), ...entry, option, nodes: accepting, invocation }
     })
     return { ...entry, options }

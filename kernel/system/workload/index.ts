@@ -1,7 +1,14 @@
 /** The entries of a workload, and the listed workloads that an open one stands for. */
 export { guardOpenEntries, isOpenEntry, optionsIn } from '../../protocol/open-entries.js'
 export { optionOf } from '../events.js'
-export { listedOperationsOf, operationsOf, type WorkloadEntry, workloadCountOf } from './entries.js'
+export {
+  CLIENTS_MAX,
+  listedOperationsOf,
+  OPERATIONS_MAX,
+  operationsOf,
+  type WorkloadEntry,
+  workloadCountOf,
+} from './entries.js'
 export {
   hasBlockedOption,
   hasListedWork,
