@@ -47,7 +47,7 @@ describe('imports', () => {
   // The viewer and the portable digest ship as bundles that include their dependencies.
   test('shipped code imports only runtime dependencies', () => {
     const isShipped = ({ path }: Source) =>
-      !/\.test(-d)?\.ts$|^(test|examples|site|traces\/viewer|cli\/init\/template|tools\/bench\/peers\/random)\/|\.config\.ts$|\/portable-crypto\.ts$/.test(
+      !/\.test(-d)?\.ts$|^(test|examples|site|traces\/viewer|cli\/init\/template|tools\/bench\/peers\/(random|specifications))\/|\.config\.ts$|\/portable-crypto\.ts$/.test(
         path,
       )
     const npm = sources.filter(isShipped).flatMap(importsOf)

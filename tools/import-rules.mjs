@@ -91,7 +91,7 @@ function importRules() {
       ['examples/**', 'cli/init/template/**'],
       [{ message: 'Examples import the package by its name, as a user does.', group: ['../**'] }],
     ),
-    override(['test/**', '**/*.test.ts', '**/*.test-d.ts', 'tools/bench/peers/random/**'], []),
+    override(['test/**', '**/*.test.ts', '**/*.test-d.ts', 'tools/bench/peers/{random,specifications}/**'], []),
   ]
   return [
     '// Generated from tools/layers.mjs by `npm run docs -- layers`; biome.json extends this file.',
