@@ -20,6 +20,7 @@ import { shrunkTrace } from '../counterexamples/counterexample.js'
 import { AutomaticSearch } from '../exhaustive/automatic.js'
 import { reductionsFor } from '../exhaustive/declared.js'
 import { coveredSteps, exhaustVerdictOf } from '../exhaustive/explicit/conclude.js'
+import type { ComponentGrowth } from '../exhaustive/explicit/growth.js'
 import type { Reductions } from '../exhaustive/explicit/reduction/index.js'
 import type { SearchReport } from '../exhaustive/explicit/search-report.js'
 import { searchOf } from '../exhaustive/sound-search.js'
@@ -57,6 +58,10 @@ export interface RequestedSearch
   readonly handlersNever: readonly string[]
   /** Set if the breadth-first search hit its limit while its levels were still growing fast. */
   readonly isGrowing?: true
+  /** The part of the state that was still growing in a deep search that hit its limit. Such a search may never end. */
+  readonly unbounded?: ComponentGrowth
+  /** Set if the search spent its budget on fewer states than its limit, because they were large or took many calls. */
+  readonly isCostly?: true
 }
 
 export interface RestrictedSearch extends SearchExtent {
@@ -101,6 +106,8 @@ const SYMMETRIC_NODES_MAX = 6
 
 /** A search whose levels grow by less than this factor is near its widest one, and so is likely to end. */
 const SLOW_GROWTH = 1.25
+/** Few bounded designs still have new values, or more messages in flight, after this many steps. */
+const UNBOUNDED_STEPS_MIN = 100
 
 /** Returns `undefined` if the budget is too small, or if the suite exempts every property from search. */
 export function searchBounded(
@@ -159,6 +166,7 @@ export function requestedSearchOf(report: SearchReport, properties: readonly Any
     ),
     handlersNever: report.never.handlersNever,
     ...(report.end === 'states' && isGrowingFast(report) && { isGrowing: true }),
+    ...(isUnbounded(report) && { unbounded: report.fastest! }),
   }
 }
 
@@ -245,7 +253,9 @@ class Searcher {
         for (const fact of factsOfSearch(properties[i]!, report, { limit: states, trace }))
           this.facts.push(fact.type === 'witness' && unshrunk ? { ...fact, path: pathOf(unshrunk) } : fact)
       }
-      return { ...requestedSearchOf(report, properties), steps: coveredSteps(search.explicitReport) }
+      const steps = coveredSteps(search.explicitReport)
+      const isCostly = report.end === 'states' && report.distinct < states && options.callsMax === undefined
+      return { ...requestedSearchOf(report, properties), steps, ...(isCostly && { isCostly }) }
     } finally {
       search.release()
     }
@@ -270,7 +280,9 @@ class Searcher {
       // Throws the error again if the requested configuration has it too.
       if (result instanceof ModelError) replayEnabled(system, result.schedule)
       else searched.push(result)
-      left -= result instanceof ModelError ? states : result.states
+      // A search whose states were costly has spent its budget on fewer.
+      const isSpent = result instanceof ModelError || (!result.isComplete && result.unconfirmed.length === 0)
+      left -= Math.max(isSpent ? states : 0, result instanceof ModelError ? 0 : result.states)
     }
     return searched
   }
@@ -338,6 +350,12 @@ function isGrowingFast({ statesPerDepth }: SearchReport): boolean {
   const [earlier = 0, later = 1] = [statesPerDepth.at(-4), statesPerDepth.at(-2)]
   return later > earlier * SLOW_GROWTH ** 2
 }
+
+const isUnbounded = (report: SearchReport): boolean =>
+  report.end === 'states' &&
+  report.fastest !== undefined &&
+  !report.fastest.settled &&
+  coveredSteps(report) >= UNBOUNDED_STEPS_MIN
 
 const extentOf = (report: SearchReport): SearchExtent => ({
   states: report.distinct,

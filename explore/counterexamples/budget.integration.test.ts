@@ -6,7 +6,7 @@ import { erased, ToyState, toy, toyWords } from '../../test/protocols.js'
 import { SHRINK_SHARES, ShrinkBudget } from '../../traces/shrink/index.js'
 import { Sampler } from '../random/sample/sampler.js'
 import { buildCounterexample } from './counterexample.js'
-import { PROOF_STATES, shrinkBudgetFor } from './prove.js'
+import { PROOF_STATES, shrinkBudgetFor } from './proof-budget.js'
 
 const { next, send, choose } = toyWords
 const DEPTH = 100

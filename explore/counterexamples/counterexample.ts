@@ -21,7 +21,7 @@ import { checkedTrace } from '../judging/recorded.js'
 import { extendedLassoTrace, stallTrace } from '../liveness/progress/index.js'
 import { backgroundCostOf } from '../walks/background.js'
 import { type MinimisedRun, minimiseCounterexample } from './minimise.js'
-import { shrinkBudgetFor } from './prove.js'
+import { shrinkBudgetFor } from './proof-budget.js'
 import { isSimplerVerified, simplerDeclarationFor } from './simplification.js'
 
 /**

@@ -7,7 +7,8 @@
 import { canonicalText, type Run, toJson } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { type FailingSystem, type ScenarioChanges, withSmallerConfigs } from '../../traces/shrink/index.js'
-import { type ProofOptions, searchShorterIn } from './prove.js'
+import type { ProofOptions } from './proof-budget.js'
+import { searchShorterIn } from './prove.js'
 
 /** The most configurations that are listed, and how many of the smallest among those are searched. */
 const LISTED_MAX = 200

@@ -19,6 +19,11 @@ export class Parts {
     this.#digests = new Digests(diagnostics)
   }
 
+  /** See `Digests`. */
+  get sizeWork(): number {
+    return this.#digests.sizeWork
+  }
+
   /** Returns a value's digest (see `Digests`), in time linear in the size of its new parts. */
   digestOf(value: unknown): number {
     return this.#digests.of(value)

@@ -8,6 +8,7 @@ export {
   machineStatesOf,
   machineTraceOf,
   originForRun,
+  runOfMachineTrace,
   storedChoicesOf,
   traceOfMachine,
   withoutStartStep,

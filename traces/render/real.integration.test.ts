@@ -4,7 +4,7 @@
  */
 import { describe, expect, it } from 'vitest'
 import { buildCounterexample } from '../../explore/counterexamples/counterexample.js'
-import { PROOF_STATES } from '../../explore/counterexamples/prove.js'
+import { PROOF_STATES } from '../../explore/counterexamples/proof-budget.js'
 import { Sampler } from '../../explore/random/sample/sampler.js'
 import { catalogue } from '../../properties/catalogue.js'
 import { propertiesFor } from '../../properties/kinds/suite.js'

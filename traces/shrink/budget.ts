@@ -42,6 +42,10 @@ export class ShrinkBudget {
     return this.spent[pass] < this.shares[pass] ? 1 - this.spent[pass] / this.shares[pass] : 0
   }
 
+  workLeft(pass: ShrinkPass): number {
+    return Math.max(0, this.shares[pass] - this.spent[pass])
+  }
+
   isSpent(pass: ShrinkPass): boolean {
     return this.left(pass) === 0
   }

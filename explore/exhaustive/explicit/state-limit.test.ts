@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { stateLimitOf } from './state-limit.js'
+import { type StateLimits, stateLimitOf, type WorkCounts } from './state-limit.js'
 
 const calling = (calls: number) => ({ countCalls: () => calls })
 
@@ -28,4 +28,26 @@ test('a limit on calls ends a search where it stands, and counts the levels of a
   expect(stateLimitOf(limits, { states: 500, levels: [1, 499] }, calling(900))).toBe(1_000_000)
   expect(stateLimitOf(limits, { states: 500, levels: [1, 499] }, calling(1_100))).toBe(500)
   expect(stateLimitOf(limits, { states: 500, levels: Array(500).fill(1) }, calling(900))).toBe(500)
+})
+
+describe('a budget of states', () => {
+  const limitAt = (counts: WorkCounts, limits: StateLimits = { states: 200_000 }) =>
+    stateLimitOf(limits, { states: 50_000, levels: [1, 49_999] }, counts)
+  const costly = [calling(3_000_000), { countInFlightMax: () => 5_000 }, { countValueWork: () => 300_000 }]
+
+  test('is whole for an ordinary model, however small it is', () => {
+    expect(limitAt({ ...calling(1_000_000), countInFlightMax: () => 200, countValueWork: () => 1_000 })).toBe(200_000)
+    expect(stateLimitOf({ states: 2_000 }, { states: 900, levels: [1, 899] }, calling(90_000))).toBe(2_000)
+  })
+
+  test('ends early after many calls, many messages in flight, or large values', () => {
+    expect(costly.map((counts) => limitAt(counts))).toEqual([50_000, 50_000, 50_000])
+  })
+
+  test('differs from a number of states that the user asked for, and from no limit', () => {
+    for (const counts of costly) {
+      expect(limitAt(counts, { states: 200_000, isExact: true })).toBe(200_000)
+      expect(limitAt(counts, {})).toBeGreaterThan(2 ** 31)
+    }
+  })
 })

@@ -1,7 +1,7 @@
 /**
  * Decides how many states a breadth-first search may store, given its work so far. A state that only combines cached
  * steps costs far less than one that calls the user's code, so some searches may go on while their states are cheap.
- * All work is counted, and never timed, so a search ends at the same state on every machine.
+ * Others end early, because their states are large or take many calls. All work is counted, and never timed, so a search ends at the same state on every machine.
  */
 import { NO_NUMBER } from '../../engine/engine.js'
 
@@ -12,12 +12,18 @@ export interface StateLimits {
   readonly extendedStates?: number
   /** @internal Ends the search, as the limit on states does, once it has called the user's code this often. */
   readonly callsMax?: number
+  /** @internal Set if the user asked for that many states, whatever they cost. Otherwise `states` is a budget. */
+  readonly isExact?: boolean
 }
 
-/** See `ModelInstance`. */
+/** See `ModelInstance`. No count depends on the number of threads, or on an earlier search. */
 export interface WorkCounts {
   countCalls?(): number
   countProgramSteps?(): number
+  /** The work on the large values that calls have returned, in states (see `Digests`). */
+  countValueWork?(): number
+  /** The most messages that were in flight in an expanded state. */
+  countInFlightMax?(): number
 }
 
 export interface SearchSize {
@@ -33,10 +39,30 @@ const EXTENSION_CALLS_PER_STATE = 0.5
 /** A search whose level has this share of the greatest width is likely to end soon, so its extended limits are multiplied. */
 const NARROWING = { width: 0.9, limits: 1.5 }
 
+/**
+ * What a budget pays for, for each of its states. Ordinary models stay far below both, and so are limited by their states alone. The
+ * reserve is for the start of a search, where nearly every step needs a call.
+ */
+const ALLOWANCE = { calls: 10, sizeWork: 1, reserveStates: 20_000 }
+/** Visiting this many messages in flight takes as long as finding an ordinary state. */
+const MESSAGES_PER_STATE = 1_000
+
+/** The work that large states have added to a search, in ordinary states. */
+export const sizeWorkOf = (states: number, counts: WorkCounts): number =>
+  (states * (counts.countInFlightMax?.() ?? 0)) / MESSAGES_PER_STATE + (counts.countValueWork?.() ?? 0)
+
+function isOverBudget(budget: number, { states }: SearchSize, calls: number, counts: WorkCounts): boolean {
+  const paid = budget + ALLOWANCE.reserveStates
+  return calls > ALLOWANCE.calls * paid || sizeWorkOf(states, counts) > ALLOWANCE.sizeWork * paid
+}
+
 export function stateLimitOf(limits: StateLimits, size: SearchSize, counts: WorkCounts): number {
-  const { states = NO_NUMBER, extendedStates, callsMax } = limits
+  const { states = NO_NUMBER, extendedStates, callsMax, isExact = false } = limits
   const countCalls = (): number => (counts.countCalls?.() ?? 0) + CALLS_PER_LEVEL * size.levels.length
   if (callsMax !== undefined && countCalls() > callsMax) return size.states
+  // The usual limit of a simulation was divided by the cost of a program's step, which most of its calls do not take.
+  const budget = counts.countProgramSteps === undefined ? states : (extendedStates ?? states)
+  if (!isExact && limits.states !== undefined && isOverBudget(budget, size, countCalls(), counts)) return size.states
   if (extendedStates === undefined) return states
   const extended =
     counts.countProgramSteps === undefined

@@ -140,6 +140,14 @@ export class ProtocolInstance implements ModelInstance {
     return this.rows.system.reactions.size
   }
 
+  countValueWork(): number {
+    return this.rows.system.locals.parts.sizeWork
+  }
+
+  countInFlightMax(): number {
+    return this.rows.engine.wasm.inFlightMax()
+  }
+
   /** Each search has a new system, so the count ignores what a worker has cached of the programs. O(reactions). */
   countProgramSteps(): number {
     const { cluster, locals, reactions } = this.rows.system

@@ -111,7 +111,8 @@ export class ConfigurationSearch {
 
   get work(): number {
     const { handlerCalls, wideWork } = this.system.reactions
-    return this.#steps + this.#backlogWork + CALL_WORK * handlerCalls + stepsOfWideWork(wideWork)
+    const { sizeWork } = this.system.locals.parts
+    return this.#steps + this.#backlogWork + CALL_WORK * handlerCalls + stepsOfWideWork(wideWork) + sizeWork
   }
 
   get steps(): number {

@@ -1,15 +1,19 @@
 /**
  * Chooses the commands that a report suggests after a pass that is not a proof: an exhaustive search, a proof of a
  * smaller scope, or a check with more effort. A suggestion should be able to finish. So a search of all states is not
- * suggested if the check's own search hit its limit while its levels were still growing fast (`isGrowing`).
+ * suggested if the check's own search hit its limit while its levels were still growing fast (`isGrowing`), or while a part
+ * of its state was growing without a bound.
  */
+import { BUDGETS } from '../../../kernel/base/events/index.js'
+import { modelKind } from '../../../kernel/index.js'
+import { withCommas } from '../../../traces/render/index.js'
 import { shellCommand } from '../../platform/shell-command.js'
 import { RUNS_DEFAULT } from '../options.js'
 import type { CheckContext } from '../report-context.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import { commandForFiles, commandForTarget, commandInSetting } from './commands.js'
 import { furtherLivenessSearch, isTooWideToExhaust } from './liveness-text.js'
-import { scopeCommand } from './scopes.js'
+import { provedScopesOf, scopeCommand } from './scopes.js'
 import { allStatesCommand, unprovedPasses } from './searched-text.js'
 
 export interface NextStep {
@@ -27,12 +31,16 @@ export function proofStep(outcome: TargetOutcome, context: CheckContext): NextSt
   if (target.caughtBy !== null || unprovedPasses(outcome).length === 0) return undefined
   // If the check made no search of real code, the code is too slow for one or cannot be searched, so none is suggested.
   if (searched === undefined && target.protocol.definition.runtime !== undefined) return undefined
-  if (!searched?.requested.isGrowing && !isTooWideToExhaust(outcome)) {
+  const isUnbounded = unboundedGrowthOf(outcome) !== undefined
+  if (!searched?.requested.isGrowing && !isUnbounded && !isTooWideToExhaust(outcome)) {
     const all = properties.some(({ verdict }) => verdict === 'invalid') ? ' --all' : ''
     return { purpose: 'all states', command: allStatesCommand(outcome, context) + all }
   }
   if (scopes?.next !== undefined)
     return { purpose: 'a larger proof', command: scopeCommand(scopes.next, outcome, context.faults) }
+  const bounded = isUnbounded ? provedBoundOf(outcome) : undefined
+  if (bounded !== undefined)
+    return { purpose: 'a proof with a bound', command: scopeCommand(bounded, outcome, context.faults) }
   const declared = target.suite.exhaustive.find(
     ({ name, config }) => name.startsWith('proof-') && config === target.config,
   )
@@ -66,6 +74,36 @@ export function livenessStep(outcome: TargetOutcome, context: CheckContext): Nex
   const command = furtherLivenessSearch(outcome, context)
   const mayFinish = search !== undefined && !search.isGrowing && search.states < LIVENESS_STATES_MAX
   return command !== undefined && mayFinish ? { purpose: 'liveness', command } : undefined
+}
+
+const hasEndlessTimeouts = ({ target, budgets }: TargetOutcome): boolean =>
+  modelKind(target.protocol).hasFaults && budgets?.timeout === Infinity
+
+/** Without endless timeouts or large states, a deep search more likely has a long way to go than no end. */
+function unboundedGrowthOf(outcome: TargetOutcome) {
+  const search = outcome.searched?.requested
+  return hasEndlessTimeouts(outcome) || search?.isCostly ? search?.unbounded : undefined
+}
+
+/** A proved scope that differs from the configuration only in its bound on timeouts. */
+const provedBoundOf = (outcome: TargetOutcome) =>
+  provedScopesOf(outcome).find(({ budgets }) =>
+    BUDGETS.every((name) => name === 'timeout' || budgets[name] === outcome.budgets![name]),
+  )
+
+/** Suggests what would let the search finish. */
+export const searchHints = (outcome: TargetOutcome): string[] =>
+  [boundHint(outcome), obsoleteHint(outcome)].filter((hint) => hint !== undefined)
+
+function boundHint(outcome: TargetOutcome): string | undefined {
+  const growth = unboundedGrowthOf(outcome)
+  if (growth === undefined || unprovedPasses(outcome).length === 0) return undefined
+  const part = growth.part.replace(/^variable /, 'values of ')
+  const finding = `The search ended at ${withCommas(growth.to)} ${part}, and found ever more.`
+  if (!modelKind(outcome.target.protocol).hasFaults) return `${finding} For a proof, bound them with a \`constraint\`.`
+  if (!hasEndlessTimeouts(outcome)) return `${finding} For a proof, bound them in the model.`
+  const bound = provedBoundOf(outcome)?.budgets.timeout ?? 'n'
+  return `${finding} For a proof, bound the timeouts: declare \`bounds: { timeout: ${bound} }\` in the protocol.`
 }
 
 /**
