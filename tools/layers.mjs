@@ -88,7 +88,18 @@ export const SUBLAYERS = {
   'explore/exhaustive': ['explicit', 'symbolic', 'model'],
   'explore/random': ['sample', 'guided', 'first'],
   'explore/verdicts': ['unexercised', 'inherited', 'ledger'],
-  'explore/analyses': ['costs', 'differences', 'cap', 'advice', 'mutation', 'assertions', 'stepper', 'causes'],
+  'explore/analyses': [
+    'costs',
+    'differences',
+    'cap',
+    'rechecks',
+    'advice',
+    'blame',
+    'mutation',
+    'assertions',
+    'stepper',
+    'causes',
+  ],
   'kernel/base': ['integers', 'secrets', 'events', 'property-kinds'],
 }
 

@@ -4,18 +4,16 @@
  */
 import { isLiveness, isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyView, ModelError, System, type SystemOptions, toJson } from '../../../kernel/index.js'
-import { extendedClockOf } from '../../../kernel/system/time/index.js'
 import { type AnyProperty, propertiesFor, type Suite, sometimes } from '../../../properties/index.js'
 import { type Expectation, expectationIn, nameOfConfig, requiredOutcome } from '../../../properties/internal.js'
 import { lastTickOf, propertyTitle, systemOf, type Trace } from '../../../traces/index.js'
 import { searchPastDeadlines } from '../../bounded/index.js'
 import type { PropertyVerdict } from '../../judging/results.js'
 import { diffConfig, isSameValue } from '../../vary/config-patches.js'
-import { DEPTH_DEFAULT } from '../../walks/schedules.js'
+import { findScenarioChange } from '../rechecks/scenario.js'
+import { conditionsOf, TRIAL_BATCH_RUNS, Trial } from '../rechecks/trial.js'
 import { DEFAULT_RECHECK, type RecheckBudget } from './effort.js'
 import type { ConfigPatch, RecheckBound, RejectedRemedy, RemedyRejection, VerifiedRemedy } from './result.js'
-import { findScenarioChange } from './scenario.js'
-import { TRIAL_BATCH_RUNS, Trial } from './trial.js'
 
 export interface FailingScenario extends SystemOptions {
   readonly config: string | object
@@ -132,11 +130,11 @@ export class Rechecker {
     const { runs: runsMin, states: statesMin } = isPredicted ? confirming : usual
     const isDoubtful = this.isDeclaredRefuted(property, remedy)
     const firstRuns = isDoubtful ? this.#affordable(after, RUNS_PATIENCE) : TRIAL_BATCH_RUNS
-    if (after.findRun(property, firstRuns) !== undefined) return VIOLATED
     const searchedStates = trace.origin.run === null ? (trace.searched?.states ?? 0) : 0
     const states = Math.max(statesMin, Math.min(statesMax, STATES_MARGIN * searchedStates))
-    const { verdict, bound } = after.search(property, { states })
-    if (verdict.verdict === 'invalid') return VIOLATED
+    const { isViolated, searched } = after.recheck(property, { runs: firstRuns, limits: { states } })
+    if (isViolated) return VIOLATED
+    const { verdict, bound } = searched!
     if (bound.complete || verdict.cause === 'no-progress') return rejectUnlessValid(verdict) ?? bound
     if (isDoubtful) return { outcome: 'inconclusive', reason: 'the suite declares the property refuted there too' }
     if (isLiveness(property)) {
@@ -213,15 +211,8 @@ export class Rechecker {
     return applies ? (requiredOutcome(expectationIn(this.suite, property, config)) ?? undefined) : undefined
   }
 
-  /** It has the counterexample's stream of random values. Its clock goes as far, and makes the same leaps. */
   #trial(given: FailingScenario, trace: Trace): Trial {
-    const { origin, steps, stream } = trace
-    const scenario = { ...given, stream }
-    const time = extendedClockOf(steps.map(({ event }) => event))
-    const isPlain = time.leaps.length === 0 && time.lastTick <= (this.#system.cluster.declaredHorizon ?? 0)
-    const system = isPlain || isLiveness(trace.property) ? scenario : { ...scenario, ...time }
-    const seed = origin.seed ?? 1
-    const depth = DEPTH_DEFAULT * Math.max(1, Math.ceil((2 * origin.steps) / DEPTH_DEFAULT))
+    const { system, seed, depth } = conditionsOf(trace, given, this.#system.cluster.declaredHorizon ?? 0)
     const key = JSON.stringify([system, seed, depth])
     const known = this.#trials.get(key)
     if (known !== undefined) return known

@@ -2,20 +2,20 @@
  * Tests whether a counterexample depends on a field that a crash forgets, by making the field durable. It needs no source. The
  * result is advice, so the changed model must keep the other promises of its suite too.
  */
-import { isNodeStop } from '../../../kernel/base/events/index.js'
-import type { AnyProtocol } from '../../../kernel/index.js'
+import type { AnyProtocol, SystemOptions } from '../../../kernel/index.js'
 import { type AnyProperty, isLiveness } from '../../../properties/index.js'
 import type { DurableFields, Trace } from '../../../traces/index.js'
 import { Judge } from '../../judging/judge.js'
-import {
-  changedSystem,
-  isFiniteViolation,
-  passingCounterpart,
-  RECHECK_RUNS,
-  recheckRuns,
-  unlessBroken,
-} from './neighbourhood.js'
-import { keepsPromises, type Promises } from './suite-recheck.js'
+import { forgottenFields, withDurable } from '../rechecks/changes.js'
+import { changedSystem, isFiniteViolation, passingCounterpart, unlessBroken } from '../rechecks/counterpart.js'
+import { Trial } from '../rechecks/trial.js'
+import { RECHECK_RUNS, recheckRuns } from './neighbourhood.js'
+
+/** The setting that was checked, before shrinking reduced it, and the properties that must hold there. */
+interface Promises {
+  readonly setting: SystemOptions
+  readonly properties: readonly AnyProperty[]
+}
 
 type Candidate = Omit<DurableFields, 'runs'>
 
@@ -57,23 +57,21 @@ export function findDurableFields(
   return undefined
 }
 
-/** For each role, the volatile fields that its crashes change, and the first of those crashes. */
-function forgottenFields({ steps, nodes }: Trace, { definition: { roles } }: AnyProtocol): Candidate[] {
-  const found = new Map<string, Candidate>()
-  for (const [i, { event, changes }] of steps.entries()) {
-    if (!isNodeStop(event)) continue
-    const { role } = nodes.find(({ id }) => id === event.node)!
-    const { durable = [] } = roles[role]!.definition
-    const lost = changes.flatMap(({ path: [field] }) => (field === undefined || durable.includes(field) ? [] : field))
-    const { fields = [], step = i + 1 } = found.get(role) ?? {}
-    if (lost.length > 0) found.set(role, { role, step, fields: [...new Set([...fields, ...lost])] })
-  }
-  return [...found.values()]
-}
-
-function withDurable(protocol: AnyProtocol, { role, fields }: Candidate): AnyProtocol {
-  const { roles } = protocol.definition
-  const { definition } = roles[role]!
-  const changed = { ...roles[role], definition: { ...definition, durable: [...(definition.durable ?? []), ...fields] } }
-  return { ...protocol, definition: { ...protocol.definition, roles: { ...roles, [role]: changed } } }
+/** A change can remove a violation by stopping the work in which it occurred, so a lack of progress counts too. */
+function keepsPromises(protocol: AnyProtocol, { setting, properties }: Promises): boolean {
+  const [first, ...others] = properties
+  if (first === undefined) return true
+  const options = { system: { ...setting, checkPurity: false }, seed: 1, depth: 100, batchRuns: RECHECK_RUNS / 4 }
+  const trial = new Trial(protocol, properties, {
+    ...options,
+    wanted: properties,
+    watched: [],
+    shouldStop: () => false,
+  })
+  const { isViolated, hasStall } = trial.recheck(
+    first,
+    { runs: RECHECK_RUNS, continuations: RECHECK_RUNS / 10 },
+    others,
+  )
+  return !isViolated && !hasStall
 }

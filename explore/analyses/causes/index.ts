@@ -1,11 +1,12 @@
 /** Finds the causes of a result in a model's source, with an instrumented copy of it. */
+
+export { isFiniteViolation } from '../rechecks/counterpart.js'
 export { findDurableFields } from './durable.js'
 export { findDurableLine, lineTextOf } from './durable-line.js'
 export { changesBehind, rangesOf, replacedFunctions } from './edited-code.js'
 export { Executions } from './executions.js'
 export { findIgnoredMessages } from './ignored-messages.js'
 export { PROBES_VARIABLE, type ProbeDetail } from './instrument.js'
-export { isFiniteViolation } from './neighbourhood.js'
 export { findIncidentalOvertakes } from './overtakes.js'
 export { type CodeRecorder, type Instrumenter, Probes } from './probes.js'
 export { ReachedActions } from './reached-actions.js'

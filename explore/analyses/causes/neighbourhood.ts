@@ -1,10 +1,7 @@
 /** Random runs in the setting of a counterexample, and the recheck of a changed model with them. */
-import { HistoryError } from '../../../checkers/history/index.js'
-import { type AnyProtocol, ModelError, type Run, System } from '../../../kernel/index.js'
+import type { Run } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
-import { systemOptionsOf, type Trace, traceKind } from '../../../traces/index.js'
-import { followTrace } from '../../following/follow-trace.js'
-import { Judge } from '../../judging/judge.js'
+import type { Judge } from '../../judging/judge.js'
 import type { Scheduler } from '../../walks/schedulers/index.js'
 import { uniform } from '../../walks/schedulers/uniform.js'
 import { seededSource } from '../../walks/seeded-source.js'
@@ -28,31 +25,6 @@ export function runNear(near: Run, index: number): Run {
   return continueRandomly(start, random, start.length + DEPTH, index % 4 < 2 ? uniform : withoutFaults)
 }
 
-/** A model that throws, or gives a malformed history, says nothing about the counterexample. */
-export function unlessBroken<T>(action: () => T): T | undefined {
-  try {
-    return action()
-  } catch (error) {
-    if (error instanceof ModelError || error instanceof HistoryError) return undefined
-    throw error
-  }
-}
-
-/** The original has passed the checks of purity, which would double the cost of a short run. */
-export const changedSystem = (trace: Trace, protocol: AnyProtocol): System =>
-  new System(protocol, { ...systemOptionsOf(trace, protocol), checkPurity: false })
-
-/** Returns the run of a changed model on the steps of a counterexample, unless it violates the property too. */
-export function passingCounterpart(trace: Trace, system: System, property: AnyProperty): Run | undefined {
-  const kind = traceKind(trace)
-  if (kind.storesSchedule) {
-    const { run, failsAt } = followTrace(trace, system, property)
-    return failsAt === undefined ? run : undefined
-  }
-  const { run } = kind.replayEnabled(trace, system)
-  return new Judge(system).failsAt(run, property) === undefined ? run : undefined
-}
-
 export const violatesAny = (run: Run, judge: Judge, properties: readonly AnyProperty[]): boolean =>
   properties.some((property) => judge.failsAt(run, property) !== undefined)
 
@@ -69,6 +41,3 @@ export function recheckRuns(
   }
   return { runs, hasPassed: true }
 }
-
-/** Whether the trace is a finite violation, which is what other runs can be compared with. */
-export const isFiniteViolation = ({ verdict, lasso }: Trace): boolean => verdict === undefined && lasso === undefined

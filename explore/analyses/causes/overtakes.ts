@@ -4,7 +4,7 @@ import type { AnyProperty } from '../../../properties/index.js'
 import type { Trace } from '../../../traces/index.js'
 import { allOvertakes } from '../../../traces/render/index.js'
 import { Judge } from '../../judging/judge.js'
-import { changedSystem, isFiniteViolation, unlessBroken } from './neighbourhood.js'
+import { changedSystem, isFiniteViolation, unlessBroken } from '../rechecks/counterpart.js'
 
 const OVERTAKES_MAX = 20
 

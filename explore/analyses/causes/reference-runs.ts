@@ -13,10 +13,11 @@ import type { AnyProperty } from '../../../properties/index.js'
 import type { Trace } from '../../../traces/index.js'
 import { Judge } from '../../judging/judge.js'
 import { clientHistory } from '../../judging/past.js'
+import { unlessBroken } from '../rechecks/counterpart.js'
 import { optionsAt } from '../stepper/alternatives.js'
 import type { PropertyBinder } from './changed-model.js'
 import type { Executions } from './executions.js'
-import { RECHECK_RUNS, runNear, unlessBroken, violatesAny } from './neighbourhood.js'
+import { RECHECK_RUNS, runNear, violatesAny } from './neighbourhood.js'
 import { Spectrum } from './spectrum.js'
 
 export interface ExplainedRun {

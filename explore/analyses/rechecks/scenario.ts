@@ -1,4 +1,4 @@
-/** Compares a patched configuration with the failing one. A remedy must keep the scenario: the clients and the faults. */
+/** Compares a patched configuration with the failing one. A change of settings must keep the scenario: the clients and the faults. */
 import { BUDGETS, canonicalText, type System, toJson } from '../../../kernel/index.js'
 import { isSameValue } from '../../vary/config-patches.js'
 

@@ -1,0 +1,174 @@
+/** A counterexample together with its design, and the two things that are asked of a change to that design. */
+import { isLiveness, isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
+import { type AnyProtocol, System, type SystemOptions } from '../../../kernel/index.js'
+import type { AnyProperty } from '../../../properties/index.js'
+import { shrinkRun, systemOptionsOf, type Trace, unshrunkScenarioOf } from '../../../traces/index.js'
+import { reductionsFor } from '../../exhaustive/declared.js'
+import type { SearchReport } from '../../exhaustive/index.js'
+import type { EventFilterOf } from '../../exhaustive/model/protocol-instance.js'
+import { reproduceRun } from '../../following/reproduce.js'
+import { storedRunOfTrace } from '../../following/stored-run.js'
+import { Judge } from '../../judging/judge.js'
+import { checkedTrace } from '../../judging/recorded.js'
+import { lassoTrace } from '../../liveness/graph/index.js'
+import { endsInStall, stallTrace } from '../../liveness/progress/index.js'
+import { counterpartOf, isFiniteViolation, unlessBroken } from '../rechecks/counterpart.js'
+import { conditionsOf, Trial } from '../rechecks/trial.js'
+
+/** The limits of one search. All are counts, so its result is the same on every machine. */
+export interface ShortEffort {
+  readonly runs: number
+  /** Ends the runs early if their steps are many or slow. */
+  readonly runWork: number
+  readonly rolloutWork: number
+  readonly states: number
+  /** Ends the search early if its states call the model's code this often. */
+  readonly calls: number
+}
+
+/** A search that found no violation. */
+export interface CleanSearch {
+  readonly runs: number
+  readonly states: number
+  /** Present if it visited every state: what is needed to state the conditions of that proof. */
+  readonly proof?: Pick<SearchReport, 'activity' | 'freeTimerStates' | 'diagnostics' | 'declarations'>
+}
+
+/** The design with other code, other settings, lower budgets or fewer events. */
+export interface Alteration {
+  readonly protocol?: AnyProtocol
+  readonly patch?: object | undefined
+  readonly budgets?: Readonly<Record<string, number>>
+  readonly mayHappen?: EventFilterOf | undefined
+}
+
+export interface FailureOptions {
+  readonly protocol: AnyProtocol
+  /** As it was checked, before shrinking reduced it. */
+  readonly setting: SystemOptions
+  readonly trace: Trace
+  /** Returns the model to search and its property. They are derived from the protocol if the failure is an assertion. */
+  readonly judged: (protocol: AnyProtocol) => { readonly protocol: AnyProtocol; readonly property: AnyProperty }
+  readonly effort: ShortEffort
+  readonly shouldStop: () => boolean
+}
+
+const BATCH_RUNS = 10
+const CONTINUATIONS = 5
+
+export class Failure {
+  readonly system: System
+  /** The work of all searches so far, in units of the effort of one. */
+  spent = 0
+
+  constructor(readonly options: FailureOptions) {
+    this.system = new System(options.protocol, { ...options.setting, checkPurity: false })
+  }
+
+  /**
+   * Returns a violation of the altered design, or what was searched with this share of the effort. Returns `undefined` if the verdict
+   * is unknown, or a handler throws.
+   */
+  search({ protocol: altered, patch, budgets, mayHappen }: Alteration, share = 1): Trace | CleanSearch | undefined {
+    const { setting, trace, judged, effort, shouldStop } = this.options
+    const { cluster } = this.system
+    const config = patch === undefined ? setting.config : { ...cluster.config, ...patch }
+    const given = { ...setting, config, faults: { ...setting.faults, ...budgets }, checkPurity: false }
+    const conditions = conditionsOf(trace, given, cluster.declaredHorizon ?? 0)
+    return unlessBroken(() => {
+      const { protocol, property } = judged(altered ?? this.options.protocol)
+      const limits = { batchRuns: BATCH_RUNS, workMax: share * effort.runWork, mayHappen, keepsCounterexamples: true }
+      const reductions = mayHappen === undefined ? reductionsFor([property], undefined) : {}
+      const trial = new Trial(protocol, [property], {
+        ...conditions,
+        ...limits,
+        reductions,
+        wanted: [property],
+        watched: [],
+        shouldStop,
+      })
+      const { isViolated, hasStall, searched } = trial.recheck(property, {
+        runs: isLiveness(property) ? BATCH_RUNS : effort.runs,
+        continuations: CONTINUATIONS,
+        rolloutWork: share * effort.rolloutWork,
+        ...(effort.states > 0 && {
+          limits: { states: Math.ceil(share * effort.states), callsMax: share * effort.calls },
+        }),
+      })
+      const isCut = searched !== undefined && searched.report.end === 'states'
+      this.spent += isCut ? share : (searched?.bound.states ?? 0) / Math.max(1, effort.states)
+      if (isViolated) return trial.counterexample(property)
+      const isComplete = searched?.bound.complete === true
+      const verdicts = [searched?.verdict, ...(isComplete ? [] : [trial.sampledVerdict(property)])]
+      if (hasStall || !verdicts.some((each) => each?.verdict === 'valid')) return undefined
+      const work = { runs: trial.findings.runs, states: searched?.bound.states ?? 0 }
+      // A search does not judge every tick of a leap.
+      const isProved = isComplete && searched.bound.upTo === undefined && !('leaps' in conditions.system)
+      if (!isProved || searched.report.findings[0]!.probedStates) return work
+      const { activity, freeTimerStates, diagnostics, declarations } = searched.report
+      return {
+        ...work,
+        proof: { activity, freeTimerStates, diagnostics, declarations } as NonNullable<CleanSearch['proof']>,
+      }
+    })
+  }
+
+  /** Whether the steps of a trace violate the property in the altered design too. It is `undefined` if a handler throws. */
+  survives(trace: Trace, { protocol = this.options.protocol, patch }: Alteration = {}): boolean | undefined {
+    return unlessBroken(() => this.#follow(trace, protocol, (config) => ({ ...config, ...patch })) !== undefined)
+  }
+
+  /** Returns the counterexample that the steps of an altered design's trace give in the design as it is written, if they give one. */
+  confirm(trace: Trace): Trace | undefined {
+    const { protocol, setting } = this.options
+    const { cluster } = this.system
+    return unlessBroken(() =>
+      this.#follow(trace, protocol, () => setting.config ?? cluster.config, cluster.budgets)?.(),
+    )
+  }
+
+  /** Follows the trace with its own workload. If the property is violated, the result records that run. */
+  #follow(
+    trace: Trace,
+    design: AnyProtocol,
+    configOf: (recorded: object) => string | object,
+    budgets?: SystemOptions['faults'],
+  ): (() => Trace) | undefined {
+    const { protocol, property } = this.options.judged(design)
+    const recorded = systemOptionsOf(trace, protocol)
+    const faults = isFiniteViolation(trace) ? (budgets ?? recorded.faults!) : recorded.faults!
+    const config = configOf(trace.config.value as object)
+    const system = new System(protocol, { ...recorded, config, faults, checkPurity: false })
+    const judge = new Judge(system)
+    const { modelFile } = this.options.trace
+    const unshrunk = unshrunkScenarioOf(this.system)
+    const origin = { seed: null, run: null, steps: trace.origin.steps }
+    if (isFiniteViolation(trace) && !isLiveness(property)) {
+      const { run, failsAt } = counterpartOf(trace, system, property)
+      if (failsAt !== undefined)
+        return () => {
+          // Shrinking it further here could turn it into the first counterexample.
+          const failing = run.prefix(failsAt)
+          const shrunk = shrinkRun(failing, (each) => judge.failsAt(each, property), { isQuick: true })
+          const minimality = shrunk.isMinimal && shrunk.run.length === failsAt ? '1-minimal' : 'unshrunk'
+          return checkedTrace(failing, property, judge, { modelFile, minimality, origin, unshrunk })
+        }
+      if (!isQuiescenceProperty(property) || recorded.faults?.timeout !== Infinity) return undefined
+    }
+    const result = reproduceRun(storedRunOfTrace(trace, system), property, judge)
+    if (result.type === 'reproduced') {
+      const { run, cycleStart } = result
+      return () =>
+        cycleStart === undefined
+          ? checkedTrace(run, property, judge, { modelFile, minimality: 'unshrunk', origin, unshrunk })
+          : lassoTrace({ run, start: cycleStart }, property as never, modelFile, origin, unshrunk)
+    }
+    const { closest } = result
+    if (closest === undefined || !isQuiescenceProperty(property) || !endsInStall(closest, property, judge))
+      return undefined
+    return () => stallTrace(closest, property, { modelFile, unshrunk, seed: null, run: null })
+  }
+}
+
+export const isTrace = (result: Trace | CleanSearch | undefined): result is Trace =>
+  result !== undefined && 'steps' in result
