@@ -2,7 +2,6 @@
 
 import { relianceText } from '../../explore/exhaustive/explicit/reduction/index.js'
 import {
-  type ComponentGrowth,
   coveredSteps,
   describeLimitHit,
   livenessCutOf,
@@ -45,6 +44,7 @@ import { expectedText, thrownText } from './check-text.js'
 import { boundsFirst, type LabelledLine, neverText } from './coverage-text.js'
 import { missingViolationText } from './expectations.js'
 import type { Extent } from './extent-text.js'
+import { growthLines } from './growth-text.js'
 import { neverRanLine } from './never-ran-text.js'
 import { resumeStep, stepsThatCheck, withAnomaliesStep } from './next-commands.js'
 import type { SaidAbove } from './said-above.js'
@@ -186,6 +186,7 @@ function extentPhrases({ report, interrupted, target }: ExhaustOutcome, hasStati
 /** The lines shown without `--verbose`: caveats, and anything that a flag requested. */
 export function briefLines(outcome: ExhaustOutcome, context: ExhaustContext, style: Style): LabelledLine[] {
   const briefLabels = new Set([
+    'values',
     'growth',
     'try',
     'error',
@@ -237,7 +238,7 @@ export function stateSpaceLines(
     ...reductionLine(report),
     ...caveatLines(report),
     ...resumedLine(report),
-    ...growthLine(report),
+    ...growthLines(report),
     ...(suggestion === undefined ? [] : [['try', suggestion] as const]),
   ]
 }
@@ -315,18 +316,4 @@ function notTriedLine({ budgets, budgetsSpent, judged }: SearchReport, { atMost 
       `${name} ${atMost} ${budgets[name as keyof typeof budgets]} (spent in ${withCommas(budgetsSpent[name]!)})`,
   )
   return [['not tried', `more than ${text.join(', ')} of ${count(judged, 'state')}`]]
-}
-
-/** For an interrupted search, names the fastest-growing part of the state, which is the one to bound. */
-function growthLine({ end, order, fastest, error, failedAssertion }: SearchReport): LabelledLine[] {
-  if (order === 'symbolic' || (error ?? failedAssertion) !== undefined || (end !== 'stop' && end !== 'running'))
-    return []
-  if (!fastest) return [['growth', 'too few states to measure growth']]
-  return [['growth', growthText(fastest)]]
-}
-
-function growthText({ part, from, to, states, settled }: ComponentGrowth): string {
-  if (settled)
-    return `no part of the state is still growing; new states only recombine known values; largest: ${part}, ${withCommas(to)}`
-  return `fastest: ${part}, from ${withCommas(from)} to ${withCommas(to)} while the states went from ${states.map(withCommas).join(' to ')}`
 }

@@ -10,6 +10,7 @@ import {
 } from '../../kernel/machine-adapter/internal.js'
 import { Engine, NO_NUMBER, PROJECTION, type Read, type RowAnswer, SEEN, TRAIT, type Watch } from './engine.js'
 import type { RowModel } from './rows.js'
+import { type StoredStates, type ValueCount, variableValuesOf } from './value-counts.js'
 
 /** A field with more values than this branches on its whole word, through a hash table. */
 const BRANCHES_MAX = 256
@@ -158,6 +159,10 @@ export class MachineRowModel implements RowModel {
   sizes(): ReadonlyMap<string, number> {
     const sizeOf = ({ fields }: Variable) => fields.reduce((product, field) => product * field.known(), 1)
     return new Map(this.system.layout.variables.map((variable) => [`variable ${variable.name}`, sizeOf(variable)]))
+  }
+
+  variableValues(states: StoredStates): ValueCount[] {
+    return variableValuesOf(this.system, states)
   }
 
   canonicalise(): void {

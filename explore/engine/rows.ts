@@ -1,5 +1,6 @@
 /** A model that converts between the engine's rows and the kernel's state vectors. */
 import type { Engine, EngineModel } from './engine.js'
+import type { StoredStates, ValueCount } from './value-counts.js'
 
 export interface RowModel extends EngineModel {
   readonly engine: Engine
@@ -13,4 +14,8 @@ export interface RowModel extends EngineModel {
   state(): readonly number[]
   /** Number of distinct values seen so far for each state component. */
   sizes(): ReadonlyMap<string, number>
+  /** For a cluster: the values of each field of its roles, and of each type of message. */
+  fieldValues?(): ValueCount[]
+  /** For a machine: the values of each variable in these states. It overwrites the row. */
+  variableValues?(states: StoredStates): ValueCount[]
 }

@@ -212,6 +212,7 @@ function spaceJson(
     ...(report.diagrams === undefined ? {} : { diagrams: report.diagrams }),
     memoHitRate: rounded(memoHitRate({ lookups, handlerCalls })),
     ...(fastest === undefined ? {} : { fastestGrowth: fastest }),
+    ...(report.distinctValues && { distinctValues: report.distinctValues }),
   }
 }
 

@@ -115,4 +115,6 @@ export interface StateSpaceOutput
   readonly memoHitRate: number
   /** The part of the state whose number of values grows fastest. */
   readonly fastestGrowth?: SearchReport['fastest']
+  /** If a limit ended the search: the fields or variables with the most distinct values, in descending order. */
+  readonly distinctValues?: SearchReport['distinctValues']
 }

@@ -81,17 +81,18 @@ async function searchOnce(
   const checkpoints = store && { ...store, useFormerIds }
   const system = checkpoints?.lacksUnsent ? { ...options, faults: { ...options.faults, unsent: 0 } } : options
   const { order } = request
+  const details = { findsDeadlines: true, countsValues: true }
   const exhaustion =
     order === 'symbolic'
-      ? symbolicSearchOf(protocol, properties, { ...request, system: options, memoryLimitBytes, findsDeadlines: true })
+      ? symbolicSearchOf(protocol, properties, { ...request, system: options, memoryLimitBytes, ...details })
       : order === 'auto'
         ? new AutomaticSearch(protocol, properties, {
             ...{ ...request, system: options, memoryLimitBytes, searchWorkers: createSearchWorkers(workers) },
-            ...{ states: PROOF_STATES, hasBudget: false, findsDeadlines: true },
+            ...{ states: PROOF_STATES, hasBudget: false, ...details },
           })
         : searchOf(protocol, properties, {
             ...{ system, searchWorkers: createSearchWorkers(workers), checkpoints, disk },
-            ...{ ...request, order, findsDeadlines: true },
+            ...{ ...request, order, ...details },
           })
   let lastProgressAt = -Infinity
   let lastMemoryCheckAt = -Infinity

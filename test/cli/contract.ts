@@ -221,6 +221,9 @@ export const schemas = {
       'withoutUnsent?': { const: true },
     }),
     'fastestGrowth?': object({ part: text, from: count, to: count }),
+    'distinctValues?': listOf(
+      object({ part: text, values: count, 'earlier?': count, 'entries?': count, 'isSampled?': { const: true } }),
+    ),
     'exhaustive?': object({ config: text, 'fields?': { type: 'object' } }),
     'search?': { enum: ['breadth-first', 'depth-first', 'symbolic'] },
     'onRecord?': object({

@@ -1,7 +1,6 @@
 /** The counterexamples of a review page, drawn as in the terminal: one for each violated property of a suite. */
 import type { CheckContext, TargetOutcome } from '../../../runner/check/index.js'
 import { counterexampleNotes } from '../../../runner/counterexamples/index.js'
-import { contractFirst } from '../../../runner/summary/index.js'
 import { findTitle, renderTrace } from '../../../traces/index.js'
 import { PLAIN_RENDERING } from '../../../traces/render/index.js'
 import { groupBySchedule, replayHint, type SharedRun } from '../../text/counterexample-text.js'
@@ -13,7 +12,7 @@ import { configLabel } from './verdicts.js'
 interface ShownRun extends SharedRun {
   readonly outcome: TargetOutcome
   readonly isExpected: boolean
-  readonly lemma: boolean
+  readonly isLemma: boolean
 }
 
 function runsOf(outcome: TargetOutcome): ShownRun[] {
@@ -24,7 +23,7 @@ function runsOf(outcome: TargetOutcome): ShownRun[] {
     ...run,
     outcome,
     isExpected: !isUnexpected(run.names[0]!),
-    lemma: run.names.every((name) => outcome.properties.some((each) => each.name === name && each.lemma)),
+    isLemma: run.names.every((name) => outcome.properties.some((each) => each.name === name && each.lemma)),
   }))
 }
 
@@ -39,7 +38,7 @@ export function counterexampleBlocks(
     .sort(
       (a, b) =>
         Number(a.isExpected) - Number(b.isExpected) ||
-        contractFirst(a, b) ||
+        Number(a.isLemma) - Number(b.isLemma) ||
         a.trace.steps.length - b.trace.steps.length,
     )
   const shown = new Set<string>()

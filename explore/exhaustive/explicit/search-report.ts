@@ -3,6 +3,7 @@
 import type { DiagnosticReport } from '../../../kernel/guards/index.js'
 import type { Budgets } from '../../../kernel/index.js'
 import type { FailedAssertion } from '../../../kernel/vocabulary/assertions/index.js'
+import type { ValueCount } from '../../engine/value-counts.js'
 import type { Activity } from '../../judging/coverage/activity.js'
 import type { LivenessFinding } from '../../liveness/graph/index.js'
 import type { ProgressFinding } from '../../liveness/progress/index.js'
@@ -76,6 +77,8 @@ export interface SearchReport {
   /** Present if that error is a failed assertion. */
   readonly failedAssertion?: FailedAssertion
   readonly fastest?: ComponentGrowth
+  /** The fields or variables with the most distinct values, if the search is unfinished and was asked for them. */
+  readonly distinctValues?: readonly ValueCount[]
   readonly resumed?: ResumeInfo
   readonly findings: readonly (StateFinding & LivenessFinding & ProgressFinding)[]
 }

@@ -11,6 +11,7 @@ import { findDeadlines } from '../../../kernel/internal.js'
 import { InapplicableReduction, ReductionError } from '../../../kernel/system/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { shrinkRun, type Trace } from '../../../traces/index.js'
+import { FieldValues, mostValuesFirst } from '../../engine/value-counts.js'
 import { searchActivityOf } from '../../judging/coverage/activity.js'
 import { diagnose } from '../../judging/coverage/diagnose.js'
 import { Judge } from '../../judging/judge.js'
@@ -21,6 +22,7 @@ import { refinementActivityOf } from '../../judging/steps/index.js'
 import { awaitsAnswer, ProgressChecker } from '../../liveness/progress/index.js'
 import { withSchedule } from '../../state-space/path.js'
 import type { TraceBuilder } from '../explicit/counterexample.js'
+import { isUnfinished } from '../explicit/growth.js'
 import type { SearchAttempt } from '../explicit/model-checker.js'
 import type { StateFinding } from '../explicit/property-monitor.js'
 import { concreteRunAlong, unblockingStep } from '../explicit/reduction/concrete-run.js'
@@ -58,6 +60,7 @@ export class SymbolicChecker implements SearchAttempt {
   /** The diagrams are typed arrays, which the runtime accounts for. */
   readonly unaccountedBytes = 0
   readonly #system: System
+  readonly #fieldValues: FieldValues
   readonly #judge: Judge
   readonly #reduced: ReducedSpace
   readonly #space: SymbolicSpace
@@ -82,6 +85,7 @@ export class SymbolicChecker implements SearchAttempt {
   ) {
     const { memoryLimitBytes = Infinity, quota = INITIAL_QUOTA } = options
     this.#system = new System(protocol, options.system)
+    this.#fieldValues = new FieldValues(this.#system)
     this.#judge = new Judge(this.#system)
     this.#reduced = new ReducedSpace(this.#system, { obsolete: options.reductions?.obsolete ?? false })
     if (this.#reduced.dropsDead) this.#system.obsolete.isStrict = true
@@ -189,6 +193,8 @@ export class SymbolicChecker implements SearchAttempt {
       },
       ...(this.#deadlines && { deadlines: this.#deadlines }),
       storage: { ...NOT_MEASURED.storage, bytes: sets.allocatedBytes },
+      ...(this.options.countsValues &&
+        isUnfinished(this.#end) && { distinctValues: mostValuesFirst(this.#fieldValues.counts()) }),
       diagrams: { contexts: contexts.all.length, vertices: sets.vertices },
       handlerCalls: system.reactions.handlerCalls,
       lookups: system.reactions.lookups,

@@ -9,7 +9,7 @@ import type { SymbolicBudget } from './budget.js'
 export interface SymbolicOptions
   extends Pick<
     ModelCheckerOptions,
-    'untilDecided' | 'until' | 'searchesPast' | 'reductions' | 'skipsProgress' | 'findsDeadlines'
+    'untilDecided' | 'until' | 'searchesPast' | 'reductions' | 'skipsProgress' | 'findsDeadlines' | 'countsValues'
   > {
   readonly system?: SystemOptions
   /** The limit that the caller enforces. Garbage is collected early enough to stay below it. Default: none. */

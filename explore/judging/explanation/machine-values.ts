@@ -1,7 +1,10 @@
 /** The values that a predicate of a plain machine reads at the end of a path. */
-import { canonicalText, type Json } from '../../../kernel/index.js'
+import { isRecord } from '../../../kernel/base/index.js'
+import { canonicalText, type Json, toJson } from '../../../kernel/index.js'
 import type { MachineState, MachineSystem } from '../../../kernel/machine/index.js'
 import { comparedValueWords, valueWords } from '../../../traces/render/words/index.js'
+import { collectionAt } from './machine-members.js'
+import { keysRead, membersReadWords } from './member-reads.js'
 import { lastChange, type ValueRead } from './value-sentences.js'
 
 interface MachineValueRead extends ValueRead {
@@ -35,16 +38,29 @@ export function machineValuesRead(
     const entries = reads.filter((each) => each.variable === variable)
     return (entries.length > 1 ? entries : reads).map(({ valueAfter }) => valueAfter(last))
   }
+  const collectionOf = (variable: string, keys: readonly Json[]) =>
+    collectionAt(system, predicate, path[last]!, { variable, keys })
+  const keysByVariable = new Map<string, Json[]>()
+  const keysReadOf = (variable: string): Json[] =>
+    keysByVariable.getOrInsertComputed(variable, () =>
+      keysRead(...collectionOf(variable, [])).map((key) => toJson(key)),
+    )
   return reads.map(({ variable, keys, valueAfter }): MachineValueRead => {
+    const words = (width: number): string =>
+      (isSetJson(valueAfter(last)) ? membersReadWords(...collectionOf(variable, keys), width) : undefined) ??
+      comparedValueWords(valueAfter(last), comparedWith(variable), width)
     const name = [variable, ...keys.map((key) => valueWords(key))].join('.')
     return {
       name,
       valueIn: (state) => keys.reduce<Json>(entryOf, system.jsonOf(state)[variable]!),
-      describe: (width) => `${name} = ${comparedValueWords(valueAfter(last), comparedWith(variable), width)}`,
+      describe: (width) => `${name} = ${words(width)}`,
+      standsOut: () => keys.length > 0 && keysReadOf(variable).some((key) => isSame(key, keys[0]!)),
       since: lastChange(last, valueAfter, isSame),
     }
   })
 }
+
+const isSetJson = (value: Json): boolean => isRecord(value) && value.$set !== undefined
 
 const isSame = (a: Json, b: Json): boolean => canonicalText(a) === canonicalText(b)
 

@@ -11,7 +11,8 @@ import type { ExplanationSentence, SentencePart } from '../../../traces/explanat
 import { comparedValueWords } from '../../../traces/render/words/index.js'
 import { focusOf, isListSource, listWords } from './list-reads.js'
 import { machineValuesRead } from './machine-values.js'
-import { type ReadDepth, recordFieldsRead, type StateRead, trackReads } from './tracked-reads.js'
+import { membersReadWords } from './member-reads.js'
+import { answerWithRead, type ReadDepth, recordFieldsRead, type StateRead, trackReads } from './tracked-reads.js'
 import { lastChange, mergeText, type ValueRead } from './value-sentences.js'
 
 type Reader = (view: AnyView) => unknown
@@ -44,8 +45,12 @@ function entriesRead(run: Run, property: PredicateProperty): ValueRead[] {
   }
   const describerOf = (read: StateRead): ((width: number) => string) => {
     const { source, name } = read
+    const answerWith = (value: unknown): unknown => answerWithRead(last, property.holds, read, value)
+    // Between nodes, the members that differ say more.
+    const isCompared = reads.some((each) => each !== read && pathOf(each) === pathOf(read))
     if (!isListSource(source))
       return (width) =>
+        (isCompared ? undefined : membersReadWords(read.value(last), answerWith, width)) ??
         describeValue(read, read.value(last), comparedWith(read), hiddenFieldsOf(run, name), width, fields)
     const focus = focusOf(last, source, property.holds, fields)
     return (width) => listWords(source, last[source], width, focus)

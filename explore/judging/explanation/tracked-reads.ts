@@ -40,6 +40,14 @@ export function trackReads(view: AnyView, predicate: (view: AnyView) => unknown,
   return trackReads(view, predicate, 'fields')
 }
 
+/** Evaluates `predicate` with `value` in the place of one of its reads. */
+export const answerWithRead = (
+  view: AnyView,
+  predicate: (view: AnyView) => unknown,
+  read: StateRead,
+  value: unknown,
+): unknown => predicate(new ReadTracker(view, 'entries', { read, value }).proxy())
+
 /** The names of the Record fields that `predicate` reads, including those in collections, where proxies do not reach. */
 export function recordFieldsRead(view: AnyView, predicate: (view: AnyView) => unknown): Set<string> {
   const reads = new Map<object, Set<string>>()
@@ -75,6 +83,7 @@ class ReadTracker {
   constructor(
     private readonly view: AnyView,
     private readonly depth: ReadDepth,
+    private readonly replaced?: { readonly read: StateRead; readonly value: unknown },
   ) {}
 
   proxy(): AnyView {
@@ -105,6 +114,7 @@ class ReadTracker {
   }
 
   #track(name: string, source: StateRead['source'], value: StateRead['value'], key = name, parent?: Access): unknown {
+    if (this.replaced?.read.name === name && this.replaced.read.source === source) return this.replaced.value
     const known = this.#accesses.get(`${source} ${key}`)
     if (known !== undefined) return known.proxy
     const target = value(this.view)

@@ -6,9 +6,11 @@ export interface ValueRead {
   readonly describe: (width: number) => string
   /** The step that set the value; 0 if it is the initial one. */
   readonly since: number
+  /** Whether it is an entry that the predicate turns on, of a Map with many others. Asked only if some values must be left out. */
+  readonly standsOut?: () => boolean
 }
 
-/** Maximum number of values shown. Those that were set last are kept. */
+/** Maximum number of values shown. Those that stand out are kept, and then those that were set last. */
 const VALUES_MAX = 8
 export const VALUE_WIDTH_MAX = 80
 /** Values share a sentence if it stays within this length. Otherwise each gets its own, and so its own line. */
@@ -17,8 +19,9 @@ const SENTENCE_LENGTH_MAX = 88
 /** @param lead names the state, as in `In the last state, ` */
 export function valueSentences(reads: readonly ValueRead[], lead = ''): ExplanationSentence[] {
   if (reads.length === 0) return []
-  const latest = new Set([...reads].sort((a, b) => b.since - a.since).slice(0, VALUES_MAX))
-  const clauses = reads
+  const first = reads.length > VALUES_MAX ? reads.filter(({ standsOut }) => standsOut?.()) : []
+  const latest = new Set([...new Set([...first, ...reads.toSorted((a, b) => b.since - a.since)])].slice(0, VALUES_MAX))
+  const clauses = [...new Set([...first, ...reads])]
     .filter((read) => latest.has(read))
     .map(({ describe, since }): SentencePart[] =>
       since === 0
@@ -29,7 +32,9 @@ export function valueSentences(reads: readonly ValueRead[], lead = ''): Explanat
   const omitted = reads.length - latest.size
   const lines = [
     ...(partsToText(joined).length <= SENTENCE_LENGTH_MAX ? [joined] : clauses),
-    ...(omitted === 0 ? [] : [[`The property read ${omitted} more, none of them set later`]]),
+    ...(omitted === 0
+      ? []
+      : [[`The property read ${omitted} more${first.length === 0 ? ', none of them set later' : ''}`]]),
   ]
   return lines.map((parts, i) => ({ parts: mergeText([i === 0 ? lead : '', ...parts, '.']), kind: 'values' }))
 }
