@@ -64,4 +64,6 @@ test("the README's figures are those of RESULTS.md", () => {
     `| search | Faultline, s CPU | ratio | MiB |\n| --- |\n${ratios.map((ratio) => `| a | 9 | ${ratio} | 9 |\n`).join('')}`
   const recorded = (name: string) => ({ 'stateright-full': table(0.2, 0.1), 'stateright-long': table(0.3) })[name] ?? ''
   expect(withFigures(readme, recorded)).toContain('---|\n| 3 large searches | Stateright | 0.1 to 0.3 | 0.2 |\n\n')
+  const partlyOlder = (name: string) => (name === 'stateright-long' ? 'x · Node v20.1.0\n' : '') + recorded(name)
+  expect(withFigures(readme, partlyOlder)).toContain('| 3 large searches, on Node 20 | Stateright |')
 })

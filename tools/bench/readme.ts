@@ -3,6 +3,9 @@ import { spreadCells } from './spread.js'
 
 const HEAD = '| work | peer | range | median |\n|---|---|---|---|\n'
 
+/** The version that the README names above the table. A row from another says so. */
+const USUAL_NODE = '26'
+
 type SectionText = (name: string) => string
 /** Returns the number of cases, the minimum, the median and the maximum; undefined if nothing is recorded. */
 type Spread = (sectionText: SectionText) => readonly string[] | undefined
@@ -43,6 +46,13 @@ const searchSeconds =
 
 /** `#` stands for the number of cases. Where start-up dominates, a ratio alone misleads, so the row has seconds too. */
 const FIGURES: readonly (readonly [ratios: Spread, work: string, peer: string, seconds?: Spread])[] = [
+  [summaryRow('tlc-full', 'CPU time'), '# large searches of Sets and Maps, on one thread', 'TLC'],
+  [summaryRow('tlc-small', 'CPU time'), 'the same # at small sizes', 'TLC', searchSeconds('tlc-small')],
+  [summaryRow('peers-runs', 'fixed cost, to TLC'), 'random runs of the same #: the fixed cost', 'TLC'],
+  [summaryRow('peers-runs', 'marginal cost, to TLC'), 'each further run', 'TLC'],
+  [summaryRow('peers-runs', 'marginal cost, to Quint'), 'the same', 'Quint'],
+  [summaryRow('peers-bugs', 'until printed, to TLC'), 'the time until a bug is printed, for # bugs', 'TLC'],
+  [summaryRow('peers-bugs', 'until printed, to Quint'), 'the same', 'Quint'],
   [pooledCpuRatios('stateright-full', 'stateright-long'), '# large searches', 'Stateright'],
   [
     summaryRow('spin-full', 'CPU time'),
@@ -69,11 +79,19 @@ const FIGURES: readonly (readonly [ratios: Spread, work: string, peer: string, s
 /** Replaces the rows of the table. A figure that is not recorded has no row. */
 export function withFigures(readme: string, sectionText: SectionText): string {
   const rows = FIGURES.flatMap(([ratios, work, peer, seconds]) => {
-    const [cases, minimum, median, maximum] = ratios(sectionText) ?? []
+    const sources: string[] = []
+    const readSource: SectionText = (name) => {
+      sources.push(name)
+      return sectionText(name)
+    }
+    const [cases, minimum, median, maximum] = ratios(readSource) ?? []
     if (cases === undefined) return []
     const [, least, , most] = seconds?.(sectionText) ?? []
     const time = least === undefined ? '' : ` (Faultline takes ${least} to ${most} s)`
-    return `| ${work.replace('#', cases)}${time} | ${peer} | ${cases === '1' ? '' : `${minimum} to ${maximum}`} | ${median} |\n`
+    const versions = sources.map((name) => / · Node v(\d+)/.exec(sectionText(name))?.[1] ?? USUAL_NODE)
+    const other = versions.find((version) => version !== USUAL_NODE)
+    const node = other === undefined ? '' : `, on Node ${other}`
+    return `| ${work.replace('#', cases)}${node}${time} | ${peer} | ${cases === '1' ? '' : `${minimum} to ${maximum}`} | ${median} |\n`
   })
   const [before, after] = readme.split(HEAD)
   if (after === undefined) throw new Error(`expected a table in README.md that starts with\n${HEAD}`)

@@ -1,32 +1,17 @@
 /** Measures the CPU time from the start of a check until it prints its counterexample, beside another build. */
-import { execFileSync, spawnSync } from 'node:child_process'
+import { execFileSync } from 'node:child_process'
 import { copyFileSync, existsSync, readdirSync, readFileSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join, resolve } from 'node:path'
-import { sampleLoad } from '../load.js'
 import { median } from '../measure.js'
 import { fromRoot, withTemporaryFolder } from '../paths.js'
 import { markdown, writeSection } from '../results.js'
+import { secondsUntilCounterexample, WAIT_SECONDS_MAX } from '../stopwatch.js'
 import { table } from '../text.js'
 import { BENCHMARK_BUGS, type BenchmarkBug } from './bugs.js'
 
 export const FIRST_BUG_USAGE = 'first-bug <built checkout> [seeds] [pattern]'
 
 const SEEDS_DEFAULT = 3
-/** A check that has printed nothing after this many CPU seconds is ended, and counts with that time. */
-const SECONDS_MAX = 120
-
-/** Preloaded into the check. It ends the process at the first counterexample, and writes the CPU time so far to a file. */
-const STOPWATCH = `import { writeFileSync } from 'node:fs'
-import { isMainThread } from 'node:worker_threads'
-const seconds = () => (process.cpuUsage().user + process.cpuUsage().system) / 1e6
-const end = () => {
-  writeFileSync('seconds', String(seconds()))
-  process.kill(process.pid, 'SIGKILL')
-}
-if (isMainThread) {
-  process.stdout.write = (text) => !String(text).includes('VIOLATED') || end()
-  setInterval(() => seconds() > ${SECONDS_MAX} && end(), 500).unref()
-}`
 
 interface Wait {
   readonly seconds: number
@@ -51,26 +36,19 @@ function writeProject(bug: BenchmarkBug, checkout: string, cwd: string): string 
 function measureWait(bug: BenchmarkBug, checkout: string, seed: number): Wait {
   return withTemporaryFolder((cwd) => {
     const file = writeProject(bug, checkout, cwd)
-    const preload = ['--import', `data:text/javascript,${encodeURIComponent(STOPWATCH)}`]
     const flags = ['--expected', '--bail', '--workers', '1', '--no-database', '--seed', String(seed), '--out', 'traces']
-    const { stderr } = spawnSync(
-      process.execPath,
-      [...preload, join(checkout, 'dist/cli/main.js'), 'check', file, ...flags],
-      { cwd },
-    )
-    sampleLoad()
-    if (!existsSync(join(cwd, 'seconds'))) throw new Error(`${checkout} found no bug in ${bug.name}:\n${stderr}`)
+    const seconds = secondsUntilCounterexample([join(checkout, 'dist/cli/main.js'), 'check', file, ...flags], cwd)
     const traces = existsSync(join(cwd, 'traces')) ? readdirSync(join(cwd, 'traces')) : []
     const lengths = traces.map(
       (name): number => JSON.parse(readFileSync(join(cwd, 'traces', name), 'utf8')).steps.length,
     )
     const steps = lengths.length === 0 ? undefined : Math.min(...lengths)
-    return { seconds: Number(readFileSync(join(cwd, 'seconds'), 'utf8')), steps }
+    return { seconds, steps }
   })
 }
 
 const secondsText = (waits: readonly Wait[]): string =>
-  waits.map(({ seconds, steps }) => (steps === undefined ? `over ${SECONDS_MAX}` : seconds.toFixed(1))).join(', ')
+  waits.map(({ seconds, steps }) => (steps === undefined ? `over ${WAIT_SECONDS_MAX}` : seconds.toFixed(1))).join(', ')
 
 const stepsText = (waits: readonly Wait[]): string => waits.map(({ steps }) => steps ?? '-').join(', ')
 

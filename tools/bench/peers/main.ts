@@ -1,8 +1,10 @@
 /**
- * Compares Faultline with other checkers, in one run on one machine. Run it manually: it fetches the peers and takes minutes.
+ * Compares Faultline with other checkers, in one run on one machine. Run it manually: it takes minutes.
  *
- *     npm run bench -- peers [porcupine] [porcupine-command] [fastlin] [stateright] [spin] [tlc] [quint] [small|full|long] [search …]
+ *     npm run bench -- peers [porcupine] [porcupine-command] [fastlin] [stateright] [spin] [tlc] [small|full|long] [search …]
+ *     npm run bench -- peers [runs] [bugs] [quint] [twins]
  *
+ * The second line compares with the simulators of TLC and Quint, and `twins` checks the specifications that Quint is given.
  * Small exhaustive searches (the default) verify that the state counts agree; the others measure speed. Naming searches, as
  * in `peers stateright full paxos-6 2pc-8`, keeps the recorded results of the others. An unavailable peer is reported as
  * absent, with the reason. For searches, the exit code is then 2; it is 1 if a count differs.
@@ -10,14 +12,15 @@
 import { compareFastlin } from './fastlin.js'
 import { comparePorcupine } from './porcupine.js'
 import { comparePorcupineCommand } from './porcupine-command.js'
-import { compareQuint } from './quint.js'
 import { commandLineNameOf, type Search, SIZES, type Size } from './searches.js'
+import { compareBugs, compareBugsInData, compareRuns } from './simulators.js'
 import { compareSpin, spinSearches } from './spin.js'
 import { compareStateright, staterightSearches } from './stateright.js'
 import { compareTlc, tlcSearches } from './tlc.js'
+import { checkQuintTwins } from './twins.js'
 
 interface Peer {
-  readonly run: (size: Size, names: readonly string[]) => Promise<void>
+  readonly run: (size: Size, names: readonly string[]) => Promise<void> | void
   /** The searches that can be selected by name. */
   readonly searches?: Readonly<Record<Size, readonly Search[]>>
 }
@@ -26,10 +29,13 @@ const peers: Readonly<Record<string, Peer>> = {
   porcupine: { run: comparePorcupine },
   'porcupine-command': { run: comparePorcupineCommand },
   fastlin: { run: compareFastlin },
-  quint: { run: compareQuint },
   stateright: { run: compareStateright, searches: staterightSearches },
   spin: { run: compareSpin, searches: spinSearches },
   tlc: { run: compareTlc, searches: tlcSearches },
+  twins: { run: checkQuintTwins },
+  runs: { run: compareRuns },
+  bugs: { run: compareBugs },
+  quint: { run: compareBugsInData },
 }
 const isSize = (word: string): word is Size => Object.hasOwn(SIZES, word)
 const isPeer = (word: string): boolean => Object.hasOwn(peers, word)

@@ -1,81 +1,40 @@
-/**
- * Compares with Quint's simulator, on designs that choose data: the time until a bug is printed. Each is written for both tools, in
- * `random/choices/`. Quint comes from npm; FAULTLINE_QUINT overrides the path of its `cli.js`.
- */
-import { spawnSync } from 'node:child_process'
-import { copyFileSync, existsSync, mkdirSync } from 'node:fs'
-import { tmpdir } from 'node:os'
+/** Runs Quint's simulator with its evaluator in Rust. FAULTLINE_QUINT names its `quint` command, or the `cli.js` behind it. */
+import { existsSync, realpathSync, writeFileSync } from 'node:fs'
+import { createRequire } from 'node:module'
 import { join } from 'node:path'
-import { watchLoad } from '../load.js'
-import { median } from '../measure.js'
-import { COMMAND, peerSource, withTemporaryFolder } from '../paths.js'
-import { reportTable } from '../results.js'
-import { formatSignificant } from '../spread.js'
 import { type TimedProcess, timeProcess } from '../timed.js'
 import { reportAbsent } from './searches.js'
+import { assignmentsOf, type Instance } from './specifications.js'
 
-const VERSION = '0.35.0'
-const MODELS = ['deposits', 'flooding', 'lottery'] as const
-const SEEDS = [1, 2, 3]
-
-const HEADER = ['bug', 'Quint, s CPU', 'Faultline, s CPU', 'ratio']
-const METHOD =
-  `CPU time of the whole process until it has printed the counterexample, on one thread; medians of ${SEEDS.length} seeds, run alternately. ` +
-  'Both tools keep their default depth. Quint runs its TypeScript back end, and not the faster one in Rust. Only Faultline shrinks the ' +
-  'counterexample. The specifications are in `tools/bench/peers/random/choices/`.'
-
-export async function compareQuint(): Promise<void> {
-  const found = findQuint()
-  if ('absent' in found) return reportAbsent('Quint', found.absent)
-  watchLoad()
-  const rows = MODELS.map((model) => {
-    const rounds = SEEDS.map((seed) => measureRound(found.cli, model, seed))
-    const [theirs, ours] = [median(rounds.map(({ theirs }) => theirs)), median(rounds.map(({ ours }) => ours))]
-    return [model, ...[theirs, ours, ours / theirs].map(formatSignificant)]
-  })
-  const section = { name: 'quint', title: 'Bugs in chosen data, compared with Quint', versions: [`Quint ${VERSION}`] }
-  reportTable('peers', { ...section, about: METHOD, header: HEADER, rows }, true)
+export interface Quint {
+  readonly cli: string
+  readonly versions: readonly string[]
 }
 
-function measureRound(cli: string, model: string, seed: number): { readonly theirs: number; readonly ours: number } {
-  // Outside the repository, whose tsconfig.json maps `faultline` to the sources.
-  return withTemporaryFolder((folder) => {
-    for (const file of [`${model}.qnt`, `${model}.ts`])
-      copyFileSync(peerSource(`random/choices/${file}`), join(folder, file))
-    const run = (...args: readonly string[]) => timeProcess(process.execPath, [...args, '--seed', String(seed)], folder)
-    const theirs = run(
-      cli,
-      'run',
-      `${model}.qnt`,
-      '--backend',
-      'typescript',
-      '--invariant',
-      'safe',
-      '--max-samples',
-      '100000',
-    )
-    const ours = run(COMMAND, 'check', `${model}.ts`, '--config', 'bug', '--workers', '1')
-    return { theirs: secondsToBug(theirs, '[violation]'), ours: secondsToBug(ours, 'VIOLATED') }
-  })
-}
-
-function secondsToBug({ end, cpu, stdout, stderr }: TimedProcess, violation: string): number {
-  if (end === 1 && stdout.includes(violation) && cpu !== undefined) return cpu
-  throw new Error(`expected a violation and GNU time, got ${end}: ${(stderr || stdout).trim()}`)
-}
-
-/** Installs Quint into a cached temporary folder, or returns the reason why it cannot. */
-function findQuint(): { readonly cli: string } | { readonly absent: string } {
+/** Reports the reason and returns `undefined` if Quint cannot be run, or would first download its evaluator. */
+export function findQuint(): Quint | undefined {
+  const absent = (reason: string) => void reportAbsent('Quint', reason)
   const given = process.env.FAULTLINE_QUINT
-  if (given !== undefined)
-    return existsSync(given) ? { cli: given } : { absent: `FAULTLINE_QUINT names ${given}, which does not exist` }
-  const folder = join(tmpdir(), 'faultline-peers', `quint-${VERSION}`)
-  const cli = join(folder, 'node_modules/@informalsystems/quint/dist/src/cli.js')
-  if (existsSync(cli)) return { cli }
-  mkdirSync(folder, { recursive: true })
-  const install = ['install', '--prefix', folder, '--ignore-scripts', `@informalsystems/quint@${VERSION}`]
-  const { stderr, error } = spawnSync('npm', install, { encoding: 'utf8' })
-  return existsSync(cli)
-    ? { cli }
-    : { absent: `npm could not install it: ${error?.message ?? stderr.trim().split('\n')[0]}` }
+  if (given === undefined) return absent('set FAULTLINE_QUINT to the `quint` command of @informalsystems/quint')
+  if (!existsSync(given)) return absent(`FAULTLINE_QUINT names ${given}, which does not exist`)
+  const cli = realpathSync(given)
+  const load = createRequire(cli)
+  const evaluator: string = load('./rust/binaryManager.js').QUINT_EVALUATOR_VERSION
+  const program = join(load('./config.js').rustEvaluatorDir(evaluator), 'quint_evaluator')
+  if (!existsSync(program)) return absent(`its evaluator is not at ${program}; install it there, or set QUINT_HOME`)
+  return { cli, versions: [`Quint ${load('./version.js').version} with evaluator ${evaluator}`] }
+}
+
+/** Writes a module that gives a specification its constants, and returns the file's name. */
+export function writeQuintInstance(instance: Instance, folder: string): string {
+  const { name } = instance
+  const module = `module main { import ${name}(${assignmentsOf(instance).join(', ')}).* from "./${name}" }\n`
+  writeFileSync(join(folder, 'main.qnt'), module)
+  return 'main.qnt'
+}
+
+/** Checks the invariant `safe` in random runs, on one thread. */
+export function runQuint({ cli }: Quint, file: string, flags: readonly string[], folder: string): TimedProcess {
+  const common = ['--backend', 'rust', '--n-threads', '1', '--invariant', 'safe']
+  return timeProcess(process.execPath, [cli, 'run', file, ...common, ...flags], folder)
 }

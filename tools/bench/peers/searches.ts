@@ -234,6 +234,6 @@ export function exitCodeAfter(before: number, outcome: Outcome): number {
   return before === 0 || code === 1 ? code : before
 }
 
-function endWith(outcome: Outcome): void {
+export function endWith(outcome: Outcome): void {
   process.exitCode = exitCodeAfter(Number(process.exitCode ?? 0), outcome)
 }
