@@ -72,7 +72,7 @@ export class AutomaticSearch {
     const isLimited = options.hasBudget || !properties.some(needsTransitions)
     const { states, extendedStates, callsMax } = options
     const limits = { states, ...(extendedStates && { extendedStates }), ...(callsMax && { callsMax }) }
-    this.#explicit = this.#breadthFirst(isLimited ? limits : {})
+    this.#explicit = this.#breadthFirst(isLimited ? { ...limits, isExact: !options.hasBudget } : {})
     this.#main = this.#explicit
   }
 

@@ -92,7 +92,8 @@ async function searchOnce(
           })
         : searchOf(protocol, properties, {
             ...{ system, searchWorkers: createSearchWorkers(workers), checkpoints, disk },
-            ...{ ...request, order, ...details },
+            // A plan with a budget limits its wide steps too. In any other, the user has asked for these states.
+            ...{ ...request, order, ...details, limits: { ...request.limits, isExact: !request.wideWorkMax } },
           })
   let lastProgressAt = -Infinity
   let lastMemoryCheckAt = -Infinity

@@ -13,6 +13,8 @@ export interface SymbolicBudget {
 export interface SymbolicEffort {
   readonly polls: number
   readonly handlerCalls: number
+  /** See `Digests`. */
+  readonly sizeWork: number
   readonly contexts: number
   readonly states: number
   /** 0 once all states are found, because compression no longer matters then. */
@@ -22,13 +24,15 @@ export interface SymbolicEffort {
 /** Approximate costs, in diagram operations. Each context has its history checked. */
 const HANDLER_CALL_WORK = 200
 const CONTEXT_WORK = 100
+const STEP_WORK = 20
 
 /** Returns the reason to give up, if there is one. */
 export function exceededBudget(
   { work, excessVertices, onWork }: SymbolicBudget,
-  { polls, handlerCalls, contexts, states, vertices }: SymbolicEffort,
+  { polls, handlerCalls, sizeWork, contexts, states, vertices }: SymbolicEffort,
 ): string | undefined {
-  const spent = polls * WORK_PER_POLL + handlerCalls * HANDLER_CALL_WORK + contexts * CONTEXT_WORK
+  const spent =
+    polls * WORK_PER_POLL + handlerCalls * HANDLER_CALL_WORK + sizeWork * STEP_WORK + contexts * CONTEXT_WORK
   onWork?.(spent)
   if (vertices > states + excessVertices) return 'the decision diagrams do not compress the states'
   return spent > work ? 'the budget of the symbolic search is spent' : undefined

@@ -234,6 +234,7 @@ export class SymbolicChecker implements SearchAttempt {
     return exceededBudget(budget, {
       polls: this.#polls++,
       handlerCalls: this.#system.reactions.handlerCalls,
+      sizeWork: this.#system.locals.parts.sizeWork,
       contexts: contexts.all.length,
       states: this.#monitor.states,
       vertices: this.#isExplored ? 0 : sets.vertices,
