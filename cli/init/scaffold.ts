@@ -13,6 +13,9 @@ interface Manifest {
 /** All starters share this file. It is stored without its dot, because npm omits `.gitignore` from packages. */
 const GITIGNORE = 'gitignore'
 
+/** All starters share the instructions for coding agents too. */
+const AGENTS = 'AGENTS.md'
+
 /** A kind of project that `init` creates. */
 export interface ProjectTemplate {
   /** Returns its own files by path. */
@@ -83,6 +86,7 @@ export function scaffold(folder: string, starter: ProjectTemplate): Map<string, 
   const { specifier, isFolder } = originFor(folder, dirname(fileURLToPath(PACKAGE)))
   return new Map([
     ...starter.files(),
+    [AGENTS, readFileSync(new URL(AGENTS, TEMPLATE), 'utf8').replaceAll('model.ts', starter.checkTarget)],
     ['.gitignore', readFileSync(new URL(GITIGNORE, TEMPLATE), 'utf8')],
     ['package.json', `${JSON.stringify(packageJson(packageName(folder), starter, manifest, specifier), null, 2)}\n`],
     // Install a checkout as a copy, like a registry package. A link would load a second Vitest.

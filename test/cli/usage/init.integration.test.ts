@@ -9,6 +9,7 @@ const REPOSITORY = join(import.meta.dirname, '../../..')
 const FILES = [
   '.gitignore',
   '.npmrc',
+  'AGENTS.md',
   'README.md',
   'model.check.ts',
   'model.test.ts',
