@@ -60,10 +60,11 @@ export async function assertAsExpected(
       `\n${diagram}\nagain: ${await reproduceCommand(outcome, property, settings)}\n${later}${advice}`,
     )
   }
-  // A suite has no test of its own for assertions, so each test of the configuration reports a failed one.
-  const assertion = outcome.properties.find((each) => isAssertionsProperty(target.suite, each.name))
-  if (assertion?.verdict === 'invalid' && assertion.expected === 'holds' && assertion !== property)
-    await assertAsExpected(outcome, assertion.name, settings)
+  // A suite has no test of its own for assertions and exceptions, so each test of the configuration reports such a failure.
+  const assertion = outcome.properties.find(
+    (each) => isAssertionsProperty(target.suite, each.name) && each.verdict === 'invalid' && each.expected === 'holds',
+  )
+  if (assertion !== undefined && assertion !== property) await assertAsExpected(outcome, assertion.name, settings)
   if (error !== undefined) throw maskError(error)
   if (status === 'skipped') return
   const because = expectedViolationReason(target, property)

@@ -7,6 +7,7 @@ import { REPLAY_MODES, REPLAY_OPTIONS, SHRINK_OPTIONS } from '../runner/countere
 import { EXHAUST_MODES, EXHAUST_OPTIONS } from '../runner/exhaust/index.js'
 import { CONVERT_MODES, CONVERT_OPTIONS, HISTORY_MODES, HISTORY_OPTIONS } from '../runner/history/index.js'
 import { MUTATE_OPTIONS } from '../runner/mutate/index.js'
+import { RUN_OPTIONS } from '../runner/run/index.js'
 import { MERGE_OPTIONS } from '../runner/sharding/shards/index.js'
 import { SPARK_CHECK_OPTIONS, SPARK_HISTORY_OPTIONS } from '../runner/sharding/spark/index.js'
 import { AUDIT_MODES, AUDIT_OPTIONS } from '../systems/audit/command/index.js'
@@ -38,6 +39,25 @@ const MODEL_COMMANDS = [
       'Each protocol gets one line. A name or a file shows what can go wrong, with a command for each anomaly. --verbose gives the configurations, the fields that --config accepts, and the properties. A real system, such as debezium or kafka, leads to the configurations that represent it, and --verbose adds any settings and promises that audit supports. An anomaly, such as stale-read, split-brain or write-skew, leads to the checks that show it.',
     ],
     run: async (words, flags) => (await import('./commands/list.js')).list(words, flags),
+  }),
+  defineCommand({
+    usage: 'run <target>',
+    summary: 'draw a run of a model, which needs no properties',
+    see: 'guide/tutorial.md',
+    options: RUN_OPTIONS,
+    rare: ['modelFile'],
+    examples: {
+      'model.ts --seed 2': 'one run, with what its handlers log',
+      'model.ts --runs 100 --out runs': 'different runs as JSON, to test code in any language',
+    },
+    notes: [
+      'A target is a protocol, protocol/variant, a file that exports a suite or a model, or file.ts/name. Runs in which the workload finishes are preferred.',
+      'Exit code: 0 there is a run, 1 it throws or violates a property unexpectedly, 2 there is none, 254 bad input.',
+    ],
+    run: async ([target], flags) =>
+      (await import('./commands/start.js')).withPool(1, [target], flags, async (pool) =>
+        (await import('./commands/run.js')).runCommand(target, flags, pool),
+      ),
   }),
   defineCommand({
     usage: 'check [target...]',

@@ -2,7 +2,7 @@
 import { mayBeTarget } from '../runner/loading/index.js'
 import { faultlineCommand, maskArguments, UsageError } from '../runner/platform/index.js'
 
-const SYNONYMS = ['test', 'run', 'verify']
+const SYNONYMS = ['test', 'verify']
 
 /** Throws `UsageError` if the first word, which is no command, is another name for `check`, or one of its targets. */
 export function refuseGuessedCheck([first = '', ...rest]: readonly string[]): void {

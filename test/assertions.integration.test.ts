@@ -215,14 +215,9 @@ describe('a failed assertion in a protocol', () => {
     expect([verdictsOf(targets[0]!), targets[0]!.proved]).toEqual([[`${known.name}: valid`], true])
   })
 
-  test('stays an error if the suite has its own property of that name, as does any other exception', async () => {
+  test('stays an error if the suite has its own property of that name', async () => {
     const own = always<LockView>(ASSERTIONS, ({ nodes }) => nodes.server[0]!.holder !== 'server')
     await expect(check(suite(lock, [own]), FEW)).rejects.toThrow(ModelError)
-    const release = () => {
-      throw new Error('not an assertion')
-    }
-    const throwing = variant(lock, 'throwing', { server: { receive: { release } } })
-    await expect(check(suite(throwing, [known]), FEW)).rejects.toThrow(/the handler threw: not an assertion/)
   })
 })
 

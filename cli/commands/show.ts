@@ -21,7 +21,7 @@ export async function showCommand(
   const text = readText(file)
   const trace = await parseShownTrace(text, file)
   if (to !== undefined) return showExport(trace, text, file, { ...flags, export: to })
-  if (html !== undefined) writeText(html, await pageOf(trace, file, flags))
+  if (html !== undefined) writeText(html, await pageOfTrace(trace, file, flags))
   if (flags.json) printJson('states' in trace ? trace : traceKind(trace).toFile(trace), { ...flags, isExact: true })
   else if (html === undefined) {
     const { render } = styleOf(flags)
@@ -51,7 +51,8 @@ async function traceText(trace: Trace, file: string, options: RenderOptions): Pr
   return renderTrace({ ...trace, code }, options, notes)
 }
 
-async function pageOf(trace: Trace | ItfTrace, file: string, flags: SourceFlags): Promise<string> {
+/** `file` is the path from which the trace names its model. */
+export async function pageOfTrace(trace: Trace | ItfTrace, file: string, flags: SourceFlags): Promise<string> {
   if ('states' in trace) return statesPage(trace, file)
   const [{ tracePage }, { partsOfFile, sourcesOfFile }] = await Promise.all([
     import('../pages/trace-page.js'),

@@ -33,7 +33,7 @@ export async function resolveExplorerStart(word: string, flags: StartFlags): Pro
 }
 
 async function startFromTarget(word: string, flags: StartFlags): Promise<ExplorerStart> {
-  const target = await namedTarget(word, 'explore', flags)
+  const target = await namedTarget(word, 'explore', { ...flags, needsNoProperties: true })
   expectApplicableFaults([target], flags.faults)
   const { reference, config, caughtBy, name, suite, protocol } = target
   const value = typeof config === 'string' ? protocol.definition.configs[config]! : config

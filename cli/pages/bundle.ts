@@ -104,7 +104,9 @@ function entrySource(file: string | null, suite: string): string {
   return [
     `import { stepperOf } from ${JSON.stringify(prebuiltPartPath('stepper.js'))}`,
     imported,
-    'globalThis.faultlineModel = (begin) => stepperOf(suite, begin)',
+    // A file without a suite exports the protocol itself.
+    'const whole = suite.protocol ? suite : { protocol: suite, properties: [], variants: [], exhaustive: [] }',
+    'globalThis.faultlineModel = (begin) => stepperOf(whole, begin)',
   ].join('\n')
 }
 

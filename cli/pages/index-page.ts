@@ -23,6 +23,7 @@ import {
   type Unchecked,
   unexercisedWarnings,
 } from '../../runner/check/wording/index.js'
+import { hasThrown } from '../../runner/counterexamples/index.js'
 import { brokenFiles, configName } from '../../runner/loading/index.js'
 import { fileNamePart, relativeTo, uniqueNamer } from '../../runner/platform/index.js'
 import {
@@ -263,6 +264,7 @@ function bugRow(outcome: TargetOutcome, runs: RunLinks): string {
   return row(
     name,
     [
+      ...(hasThrown(outcome) ? [verdictLine('bad', 'throws', 'an exception, which no property excuses')] : []),
       found?.verdict === 'invalid'
         ? verdictLine(
             'good',

@@ -27,8 +27,8 @@ export async function embedModel(
 ): Promise<PageModel | { readonly lacking: string }> {
   if (implementationOf(suite.protocol.definition)) return { lacking: 'an implementation cannot run in a page' }
   if (suite.protocol.definition.runtime !== undefined) return { lacking: 'a simulated program runs only in Node' }
-  if (isAssertionsProperty(suite, trace.property.name))
-    return { lacking: 'a run cannot continue past a failed assertion' }
+  if (trace.verdict === undefined && isAssertionsProperty(suite, trace.property.name))
+    return { lacking: 'a run cannot continue past a failed assertion or an exception' }
   const { script, dataFiles, lacking } = await bundleModel(reference)
   if (script === undefined) return { lacking }
   if (maskTrace(trace) !== trace) return { lacking: 'its run holds what looks like a secret' }

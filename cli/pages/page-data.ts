@@ -11,7 +11,7 @@ import type { Target } from '../../runner/loading/index.js'
 import { partsToProse, sentencesOf } from '../../traces/explanation/index.js'
 import { maskTrace, type Trace } from '../../traces/index.js'
 import { describeMachineLasso, type MachineTraceFile, originPhrases } from '../../traces/machine/index.js'
-import { count, type Note } from '../../traces/render/index.js'
+import { count, isWitness, type Note } from '../../traces/render/index.js'
 import { type MachinePage, type Report, reportOf, SPACE_PAGE_VERSION } from '../../traces/report/index.js'
 
 /** Finds the property that a counterexample of `target` violates. */
@@ -56,7 +56,8 @@ export function machinePageOf(file: MachineTraceFile): MachinePage {
     kind: 'machine',
     version: SPACE_PAGE_VERSION,
     machine,
-    property,
+    ...(origin?.by !== 'run' && { property }),
+    ...(isWitness(file) && { isWitness: true }),
     ...(origin?.script && { script: origin.script }),
     facts: [
       ...(config.name === null ? [] : [`config ${config.name}`]),

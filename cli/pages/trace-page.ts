@@ -32,7 +32,8 @@ export async function tracePage(trace: Trace, load: PageLoader, overview?: Overv
 function machineTracePage(trace: MachineTraceFile, sources: ReportSources | undefined, overview?: Overview): string {
   const { machine, property } = trace
   const page = machinePageOf(trace)
-  return recordedPage(`${property.title ?? property.name} · ${machine}`, page, sources, overview)
+  const subject = trace.origin?.by === 'run' ? 'A run' : (property.title ?? property.name)
+  return recordedPage(`${subject} · ${machine}`, page, sources, overview)
 }
 
 /** The page of another tool's trace, which has no property or explanation. `file` is its name. */

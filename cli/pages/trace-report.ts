@@ -24,9 +24,9 @@ const STEPS_MAX = 60_000
 /** The steps whose lines and conditions a page holds. */
 const CODE_STEPS_MAX = 300
 
-/** Finite continuations say nothing about liveness, or about a script. */
-const hasNoAlternatives = ({ lasso, verdict, property }: Trace): boolean =>
-  lasso !== undefined || verdict === 'unknown' || isScript(property)
+/** Finite continuations say nothing about liveness, a script, or a run that is shown for its own sake. */
+const hasNoAlternatives = ({ lasso, verdict, property, origin }: Trace): boolean =>
+  lasso !== undefined || verdict === 'unknown' || isScript(property) || origin.by === 'run'
 
 /** Computes the alternatives at each step, if the trace has any. */
 function alternativesIn(

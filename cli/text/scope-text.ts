@@ -4,7 +4,7 @@ import type { LivenessCut } from '../../explore/exhaustive/index.js'
 import { DEPTH_DEFAULT, schedulerDefault } from '../../explore/index.js'
 import { isQuiescenceProperty, isReachability } from '../../kernel/base/property-kinds/index.js'
 import { isLiveness } from '../../properties/index.js'
-import { ASSERTIONS_HOLD } from '../../properties/internal.js'
+import { FAILURE_PROPERTIES } from '../../properties/kinds/failures/index.js'
 import type { WithUnreached } from '../../runner/causes/index.js'
 import {
   BAIL,
@@ -211,7 +211,10 @@ const isStopped = ({ interrupted, isCutShort, properties }: TargetOutcome): bool
 function endingTexts(configs: readonly TargetOutcome[], all = configs): string[] {
   const cut = configs.filter(isCutByViolation)
   const mayFinish = (each: TargetOutcome): boolean =>
-    isStopped(each) && !each.lacksTool && each.error === undefined && !each.ledger.hasWitness(ASSERTIONS_HOLD)
+    isStopped(each) &&
+    !each.lacksTool &&
+    each.error === undefined &&
+    !Object.values(FAILURE_PROPERTIES).some((name) => each.ledger.hasWitness(name))
   return [
     cut.some(({ isCutByOtherConfig }) => isCutByOtherConfig)
       ? 'A violation ended the search of the other configurations and properties; --config and --property check one alone.'

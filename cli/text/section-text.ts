@@ -17,6 +17,7 @@ import {
   type TargetOutcome,
 } from '../../runner/check/index.js'
 import { passText } from '../../runner/check/wording/index.js'
+import { hasThrown } from '../../runner/counterexamples/index.js'
 import { configName, expectedViolationReason } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
@@ -94,7 +95,10 @@ export function sectionLines(
   const { source } = protocol.definition
   const repeating = isVerbose() ? [] : repeatingRows(section)
   const shown = section.filter(
-    (row) => !isCut(row) && !repeating.includes(row) && (isVerbose() || !isPlanted(row) || isMissed(row)),
+    (row) =>
+      !isCut(row) &&
+      !repeating.includes(row) &&
+      (isVerbose() || !isPlanted(row) || isMissed(row) || hasThrown(row.outcome)),
   )
   const width = Math.min(LABEL_WIDTH_MAX, Math.max(0, ...shown.map(({ outcome }) => widthOf(labelOf(outcome)))))
   const linesOf = (row: Row): string[] => [
@@ -211,6 +215,7 @@ function plantedText(outcome: TargetOutcome): string {
   const { target, properties } = outcome
   const found = properties.find(({ name }) => name === target.caughtBy)
   const by = findTitle(target.suite.properties, target.caughtBy!)
+  if (hasThrown(outcome)) return 'planted bug throws an exception, which no property excuses'
   if (found === undefined) return `planted bug not checked: '${by}' does not apply in ${configName(target)}`
   if (found.verdict !== 'invalid') return `planted bug not caught by '${by}'${found.reason ? `: ${found.reason}` : ''}`
   if (isScript(found)) return `planted bug caught by '${by}': ${found.reason}`

@@ -8,7 +8,9 @@ import { count, withCommas } from '../../traces/render/index.js'
 export const isRefused = ({ order, diagrams }: SearchReport): boolean => order === 'symbolic' && diagrams === undefined
 
 export const interruptionText = ({ failedAssertion }: SearchReport): string =>
-  failedAssertion === undefined ? 'interrupted' : 'stopped at the failed assertion'
+  failedAssertion === undefined
+    ? 'interrupted'
+    : `stopped at the ${failedAssertion.assertion === undefined ? 'exception' : 'failed assertion'}`
 
 function endText(report: SearchReport): string {
   if (report.end === 'complete') return 'every reachable state'

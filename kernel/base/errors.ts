@@ -23,6 +23,8 @@ export class ModelError extends Error {
   declare missingTool?: string
   /** Set if a handler or an action failed an assertion: its message and source line. */
   declare assertion?: string
+  /** Set if a handler or an action threw an exception in a step: its name, message and source line. */
+  declare exception?: string | undefined
   /** @internal Set if a property read something that the mapping of an implementation does not supply. */
   declare unmapped?: { readonly property: string; readonly needs: string }
 

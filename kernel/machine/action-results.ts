@@ -12,7 +12,8 @@ import { ModelError } from '../base/errors.js'
 import { canonicalText } from '../base/json.js'
 import { NARROW_OUTCOMES_MAX, TooManyOutcomes, wideWorkSpent } from '../base/wide-work.js'
 import { withLocation } from '../user-code/error-location.js'
-import { enforceAssertions, markAssertion } from '../vocabulary/assertions/assert.js'
+import { enforceAssertions } from '../vocabulary/assertions/assert.js'
+import { markFailure } from '../vocabulary/assertions/failure.js'
 import { allOutcomes, type CallResult, isWideList, type PreparedCall, pickedOutcome } from './action-call.js'
 import { type ActionListener, actionCalls, type Repeat } from './action-listener.js'
 import type { ActionInstance } from './actions.js'
@@ -211,7 +212,7 @@ export class ActionResults {
     } catch (error) {
       // It is usually caught, and finding a source line is slow.
       if (error instanceof TooManyOutcomes) throw error
-      throw withChoices(markAssertion(locate(error)), instance.label, picks)
+      throw withChoices(markFailure('exception', markFailure('assertion', locate(error))), instance.label, picks)
     }
   }
 

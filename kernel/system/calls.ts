@@ -10,7 +10,8 @@ import { findUserFrame, locationSuffix } from '../user-code/location.js'
 import type { GuardScope } from '../user-code/scope.js'
 import { findFlaw } from '../value/flaw.js'
 import { isSame } from '../value/same.js'
-import { enforceAssertions, markAssertion } from '../vocabulary/assertions/assert.js'
+import { enforceAssertions } from '../vocabulary/assertions/assert.js'
+import { isWriteError, markFailure } from '../vocabulary/assertions/failure.js'
 import { Choice, Transition } from '../vocabulary/vocabulary.js'
 import { explainMissingRole } from './missing-role.js'
 
@@ -39,10 +40,9 @@ export function callOnce(scope: GuardScope, handler: Handler, args: readonly unk
     if (error instanceof Error && error === scope.failure) throw error
     const message =
       error instanceof Error ? error.message + locationSuffix(findUserFrame(error)) : stringifyThrown(error)
-    const isWriteError = /read only property|not extensible|Cannot delete property|immutable record/.test(message)
     throw new ModelError(
       scope.place,
-      isWriteError ? `the handler changed its input: ${message}` : `the handler threw: ${message}`,
+      isWriteError(message) ? `the handler changed its input: ${message}` : `the handler threw: ${message}`,
       {
         cause: error,
       },
@@ -64,7 +64,10 @@ export function callHandler(
   try {
     first = callOnce(scope, () => enforceAssertions(() => Reflect.apply(handler, undefined, args)), [])
   } catch (error) {
-    throw markAssertion(explainMissingRole(error, args, (changed) => callOnce(scope, handler, changed)))
+    throw markFailure(
+      'assertion',
+      explainMissingRole(error, args, (changed) => callOnce(scope, handler, changed)),
+    )
   }
   ignoreRejection(first)
   tracker.finish(first, handler, args)

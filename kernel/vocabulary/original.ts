@@ -2,6 +2,7 @@
 
 import { suggestName } from '../base/nearest.js'
 import type { NodeId } from '../base/scheduled-event.js'
+import { UsageError } from '../base/usage-error.js'
 import { callUntracked, guardState } from '../user-code/scope.js'
 import { joinLabels } from './choice-labels.js'
 import {
@@ -126,7 +127,7 @@ function exposeTable(
   return new Proxy(exposed, {
     get(target, name) {
       if (typeof name === 'symbol' || name in target || TYPE_PROBE.test(name)) return Reflect.get(target, name)
-      throw new TypeError(`the original role has no handler ${kind}.${name}; ${suggestName(name, Object.keys(table))}`)
+      throw new UsageError(`the original role has no handler ${kind}.${name}; ${suggestName(name, Object.keys(table))}`)
     },
   })
 }
@@ -143,7 +144,7 @@ function exposeHandler(handler: Handler, addFields: ErasedRole['addFields']): Ha
 class OriginalChoice<S> extends Choice<S> {
   get state(): never {
     const labels = this.options.map(([label]) => label).join(', ')
-    throw new TypeError(`the original handler returned a choice (${labels}); read it with mapTransitions(result, …)`)
+    throw new UsageError(`the original handler returned a choice (${labels}); read it with mapTransitions(result, …)`)
   }
 
   get effects(): never {

@@ -65,6 +65,8 @@ export interface RoleRuntime {
   readonly isServer?: true
   /** The messages that others receive when the node crashes in this state. */
   crashNotices?(before: never, context: never): readonly CrashMessage[]
+  /** @internal What the program logs in a transition. `repeat` calls the role's handler for it once more. */
+  logOf?(after: never, context: never, repeat: () => unknown): readonly string[]
   /** For traces; `undefined` if the step uses no connection. */
   traffic?(before: never, after: never, stimulus: RoleStimulus, context: never): ServerTraffic | undefined
   /** At a server: the results of a transition that its handlers have returned. */

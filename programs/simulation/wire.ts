@@ -44,6 +44,8 @@ type InputEvent =
       readonly resumeMs?: number
       /** Whether to capture the source lines of calls and timers, which is slow. Default: true. */
       readonly locates?: boolean
+      /** Whether outputs have `logged`. Formatting a value may run its getters, so such a replay serves nothing else. */
+      readonly keepsLogs?: boolean
       /** By role. Absent if there are none. */
       readonly servers?: Readonly<Record<string, ServerEndpoint>>
       /** The roles that are partitioned logs. Absent if there are none. */
@@ -227,6 +229,8 @@ export interface NodeOutput {
   readonly defect?: WireDefect | undefined
   /** Absent if there are none. */
   readonly httpReplies?: readonly WireHttpReply[] | undefined
+  /** The text of each call of `console`. Absent unless the node keeps logs. */
+  readonly logged?: readonly string[] | undefined
   /** In program order. Absent if there are none. */
   readonly choices?: readonly WireChoice[] | undefined
   /** The time at which the wall clock resumes after a crash, in milliseconds from its origin. Absent if it was not read. */

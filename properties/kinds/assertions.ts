@@ -1,9 +1,10 @@
-/** The built-in property that a failed assertion violates. */
+/** The built-in properties that a failed assertion and an exception violate. */
 import { type AnyView, markShipped } from '../../kernel/index.js'
 import { markSimplifiable } from '../../kernel/internal.js'
+import { ASSERTIONS_HOLD, isFailureProperty, NO_EXCEPTIONS } from './failures/index.js'
 import type { AnyProperty } from './property-types.js'
 
-export const ASSERTIONS_HOLD = 'assertions hold'
+export { ASSERTIONS_HOLD }
 
 const partsOf = (ids: AnyView['ids']) =>
   Object.values(ids).flatMap((nodes) => nodes.map((node) => (view: AnyView) => view.stateOf(node) !== undefined))
@@ -26,10 +27,13 @@ export const assertionsPlaceholder: AnyProperty = { kind: 'always', name: ASSERT
 /** The same for a plain machine, which has no nodes. */
 export const machineAssertionsPlaceholder = { kind: 'always', name: ASSERTIONS_HOLD, holds: () => true } as const
 
-/** Whether `name` refers to the built-in property. A suite's own property of that name takes precedence. */
+/** The property of a run that is shown for its own sake, and of the explorer if the suite has none. */
+export const exceptionsPlaceholder: AnyProperty = { kind: 'always', name: NO_EXCEPTIONS, holds }
+
+/** Whether `name` refers to one of the two built-in properties. A suite's own property of that name takes precedence. */
 export const isAssertionsProperty = (
   { properties }: { readonly properties: readonly AnyProperty[] },
   name: string,
 ): boolean =>
-  name === ASSERTIONS_HOLD &&
+  isFailureProperty(name) &&
   properties.every((own) => own.name !== name || ('holds' in own && 'isBuiltIn' in own.holds))

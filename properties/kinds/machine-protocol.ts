@@ -3,7 +3,7 @@ import { isInvariant, isLiveness, isScript, isStepProperty } from '../../kernel/
 import type { AnyView } from '../../kernel/index.js'
 import type { AnyMachine } from '../../kernel/machine/index.js'
 import { MACHINE_NODE, protocolOf, runningMachineFor } from '../../kernel/machine-adapter/internal.js'
-import { assertionsPlaceholder, machineAssertionsPlaceholder } from './assertions.js'
+import { assertionsPlaceholder, exceptionsPlaceholder, machineAssertionsPlaceholder } from './assertions.js'
 import type { MachineProperty, MachineSuite } from './machine-suite.js'
 import type { Past } from './past.js'
 import type { AnyProperty, ForEachScope, Predicate } from './property-types.js'
@@ -11,7 +11,10 @@ import type { Suite } from './suite-types.js'
 
 const suites = new WeakMap<MachineSuite, Suite>()
 /** By adapted property or, for an instance of a `forEach`, by its adapted predicate. */
-const originals = new WeakMap<object, MachineProperty<never>>([[assertionsPlaceholder, machineAssertionsPlaceholder]])
+const originals = new WeakMap<object, MachineProperty<never>>([
+  [assertionsPlaceholder, machineAssertionsPlaceholder],
+  [exceptionsPlaceholder, { ...machineAssertionsPlaceholder, name: exceptionsPlaceholder.name }],
+])
 
 /** Returns the machine property from which an adapted property was derived. */
 export const ofMachine = (property: AnyProperty): MachineProperty<never> =>

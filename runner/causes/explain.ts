@@ -48,7 +48,8 @@ export async function explainTrace(request: ReplayRequest): Promise<Explanation>
   if (!hasHandlerSource(model)) return unranked('only the code of a model file is ranked, not real code')
   const { verdict } = (await runReplay(request)).output
   if (verdict === 'valid') return unranked('the trace does not violate its property')
-  if (isAssertionsProperty(model.suite, model.property.name)) return unranked('a failed assertion names its own line')
+  if (isAssertionsProperty(model.suite, model.property.name))
+    return unranked('a failed assertion or an exception names its own line')
   const code = await findCode(model, trace)
   if (!isFiniteViolation(trace))
     return unranked('the run never ends, so there are no passing runs to compare it with', code)

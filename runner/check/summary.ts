@@ -3,6 +3,7 @@
  * each target it says what the passes rest on: how many are proofs, how far those reach, and what they assume.
  */
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
+import { hasThrown } from '../counterexamples/assertions.js'
 import { limitProof } from '../deadlines/index.js'
 import {
   type Assumption,
@@ -26,7 +27,7 @@ export function summariseCheck(
 ): RunSummary {
   const results = outcomes.map((outcome) => ({
     ...outcome,
-    isExemptFromVerdict: !isOverview && !countsTowardsVerdict(outcome.target, context),
+    isExemptFromVerdict: !isOverview && !countsTowardsVerdict(outcome.target, context) && !hasThrown(outcome),
     isSkipped: isTargetSkipped(outcome),
     evidence: checkEvidence(outcome),
     failsInWorlds: uncountedFailuresOf(outcome).map(failedWorldText),

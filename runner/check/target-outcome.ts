@@ -13,11 +13,11 @@ import type { AssumptionAdvice } from '../../kernel/base/assumption-advice/index
 import type { Budgets } from '../../kernel/index.js'
 import type { SizeConstant } from '../../kernel/user-code/source/index.js'
 import { type AnyProperty, isLiveness } from '../../properties/index.js'
-import { ASSERTIONS_HOLD, assertionsPlaceholder, isAssertionsProperty } from '../../properties/internal.js'
+import { assertionsPlaceholder, isAssertionsProperty } from '../../properties/internal.js'
 import type { Trace } from '../../traces/index.js'
 import type { ChangeEffect, ChangeOutput } from '../change/result.js'
 import type { AdvisedOutcome } from '../counterexamples/advice.js'
-import { assertionExpectation } from '../counterexamples/assertions.js'
+import { assertionExpectation, violatedFailureProperties } from '../counterexamples/assertions.js'
 import { settleExpectation } from '../counterexamples/inherited.js'
 import { expected, expectedViolationReason, type Target } from '../loading/targets.js'
 import { areAsExpected } from '../summary/index.js'
@@ -149,13 +149,13 @@ export function concludeTarget<Work extends Pick<TargetAssessment, 'target' | 'c
   const declared = [...checked, ...(target.scripts ?? [])]
     .map((each) => ledger.verdict(each, expected(target, each) ?? defaultOf(each)))
     .map((each) => withUnreachability(target, each, ledger))
-  const hasFailedAssertion = isAssertionsProperty(target.suite, ASSERTIONS_HOLD) && ledger.hasWitness(ASSERTIONS_HOLD)
-  const verdicts = hasFailedAssertion
-    ? [
-        ledger.verdict(assertionsPlaceholder, assertionExpectation(target, declared)),
-        ...declared.filter(({ name }) => name !== ASSERTIONS_HOLD),
-      ]
-    : declared
+  const failed = violatedFailureProperties(ledger).filter((name) => isAssertionsProperty(target.suite, name))
+  const verdicts = [
+    ...failed.map((name) =>
+      ledger.verdict({ ...assertionsPlaceholder, name }, assertionExpectation(target, name, declared)),
+    ),
+    ...declared.filter(({ name }) => !failed.includes(name)),
+  ]
   const counterexamples = new Map(verdicts.flatMap((each) => entryOf(target, each.name, shownTrace(ledger, each))))
   const settled = verdicts.map((each) => settleExpectation(target, each, ledger.about(each.name).comparison))
   const { properties, error } = withDoubtsOfWorkload(target, settled, ledger.error?.error)

@@ -1,10 +1,12 @@
-/** Reports a failed assertion, which ends a check or a search like any model error, as a violation. */
+/** Reports a failed assertion or an exception, which ends a check or a search like any model error, as a violation. */
 
 import type { SearchReport } from '../../explore/exhaustive/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
+import type { Ledger } from '../../explore/verdicts/ledger/index.js'
 import { ModelError } from '../../kernel/index.js'
 import type { FailedAssertion } from '../../kernel/vocabulary/assertions/index.js'
-import { ASSERTIONS_HOLD, isAssertionsProperty } from '../../properties/internal.js'
+import { isAssertionsProperty } from '../../properties/internal.js'
+import { FAILURE_PROPERTIES, NO_EXCEPTIONS } from '../../properties/kinds/failures/index.js'
 import type { Trace } from '../../traces/index.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
 import type { Target } from '../loading/targets.js'
@@ -15,7 +17,9 @@ import type { AssertionRequest } from '../workers/messages.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
 
-export const STOPPED_BY_ASSERTION = 'stopped by the failed assertion'
+/** The built-in properties that the ledger has a violation of. */
+export const violatedFailureProperties = (ledger: Ledger): string[] =>
+  Object.values(FAILURE_PROPERTIES).filter((name) => ledger.hasWitness(name))
 
 /** Restores the error that ended a search after it had found a violation. */
 export function searchErrorOf(report: Pick<SearchReport, 'error' | 'failedAssertion'> | undefined): Error | undefined {
@@ -32,11 +36,10 @@ export function searchErrorOf(report: Pick<SearchReport, 'error' | 'failedAssert
 export async function traceAssertion(
   pool: WorkerPool,
   target: Target,
-  failed: FailedAssertion | undefined,
+  failed: FailedAssertion,
   { faults, proofStates, origin }: Omit<AssertionRequest, 'failed'> & { readonly faults: FaultBudgets },
   stop: Stop,
 ): Promise<Trace | undefined> {
-  if (failed === undefined || !isAssertionsProperty(target.suite, ASSERTIONS_HOLD)) return undefined
   let unproved: Trace | undefined
   const request = { failed, proofStates, origin }
   const job = pool.run({ type: 'assertion', target: wireTarget(target, faults), request }, (trace) => {
@@ -51,11 +54,23 @@ export async function traceAssertion(
   }
 }
 
-/** A planted bug may fail an assertion too, unless that keeps it from being caught as declared. */
+/** Whether a step of the target threw. That fails the check even in a planted bug, whose violations otherwise do not count. */
+export const hasThrown = ({
+  target,
+  properties,
+}: {
+  readonly target: Target
+  readonly properties: readonly PropertyVerdict[]
+}): boolean =>
+  isAssertionsProperty(target.suite, NO_EXCEPTIONS) && properties.some(({ name }) => name === NO_EXCEPTIONS)
+
+/** A planted bug may fail an assertion too, unless that keeps it from being caught as declared. Nothing excuses an exception. */
 export function assertionExpectation(
   { caughtBy }: Target,
+  failed: string,
   properties: readonly PropertyVerdict[],
 ): PropertyVerdict['expected'] {
-  if (caughtBy === ASSERTIONS_HOLD) return 'refuted'
+  if (failed === NO_EXCEPTIONS) return 'holds'
+  if (caughtBy === failed) return 'refuted'
   return properties.some(({ name, verdict }) => name === caughtBy && verdict === 'invalid') ? null : 'holds'
 }

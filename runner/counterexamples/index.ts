@@ -1,5 +1,6 @@
 /** Replays, shrinks, annotates and saves counterexamples. */
 export type { AdviceFilter, AdvisedOutcome } from './advice.js'
+export { hasThrown } from './assertions.js'
 export { parseForeignTrace } from './foreign-traces.js'
 export { inheritedText } from './inherited.js'
 export { modelOf, propertyOf, protocolOfTrace, replayOnModel, type TracedModel } from './model-of-trace.js'

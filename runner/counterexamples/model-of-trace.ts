@@ -1,10 +1,11 @@
 /** Finds the model that a trace was recorded on, and replays the trace on it. */
 
 import { dirname, resolve } from 'node:path'
-import { recordAssertions } from '../../explore/analyses/assertions/index.js'
+import { recordFailures } from '../../explore/analyses/assertions/index.js'
 import { type AnyProtocol, protocolName, type Run, type System } from '../../kernel/index.js'
 import type { AnyProperty, Suite } from '../../properties/index.js'
-import { isAssertionsProperty } from '../../properties/internal.js'
+import { exceptionsPlaceholder, isAssertionsProperty } from '../../properties/internal.js'
+import { failureKindNamed } from '../../properties/kinds/failures/index.js'
 import { ReplayMismatch, systemOf, type Trace, traceKind } from '../../traces/index.js'
 import { currentHost } from '../host/index.js'
 import { protocolIn } from '../loading/find-protocol.js'
@@ -27,8 +28,15 @@ export interface TracedModel {
 /** `file` is the path of the trace. Throws `UsageError` if the protocol, variant or property is missing. */
 export async function modelOf(trace: Trace, file: string, modelFile: string | undefined): Promise<TracedModel> {
   const found = await protocolOfTrace(trace, file, modelFile)
-  if (isAssertionsProperty(found.suite, trace.property.name))
-    return { ...found, ...recordAssertions(found.protocol, () => systemOf(trace, found.protocol)) }
+  const isBuiltIn = isAssertionsProperty(found.suite, trace.property.name)
+  // No step of such a run failed, so it was recorded on the model itself.
+  if (trace.origin.by === 'run' || (isBuiltIn && trace.verdict === 'holds'))
+    return { ...found, property: exceptionsPlaceholder }
+  if (isBuiltIn)
+    return {
+      ...found,
+      ...recordFailures(failureKindNamed(trace.property.name), found.protocol, () => systemOf(trace, found.protocol)),
+    }
   return { ...found, property: propertyOf(trace, file, found.suite) }
 }
 

@@ -1,16 +1,24 @@
 /** Replays a trace on the current model and evaluates its property again. */
 
-import { replayAssertion } from '../../explore/analyses/assertions/index.js'
-import { toModel } from '../../explore/exhaustive/model/index.js'
+import { recordFailures, replayAssertion } from '../../explore/analyses/assertions/index.js'
+import { type ReplayVerdict, toModel } from '../../explore/exhaustive/model/index.js'
 import { noProgressVerdict } from '../../explore/liveness/progress/index.js'
+import { unwrapActionError } from '../../kernel/machine-adapter/internal.js'
+import { failedAssertionOf, failureKindOf } from '../../kernel/vocabulary/assertions/index.js'
 import { isAssertionsProperty } from '../../properties/internal.js'
 import { COMPARISON_KIND } from '../../traces/compare/index.js'
 import type { TraceExplanation } from '../../traces/explanation/index.js'
 import type { Trace } from '../../traces/index.js'
-import { traceKind } from '../../traces/index.js'
+import { systemOf, traceKind } from '../../traces/index.js'
 import { UsageError } from '../platform/errors.js'
 import type { ReplayRequest } from '../workers/messages.js'
-import { kindMismatchError, modelOf, type TracedModel, withMismatchAsUsageError } from './model-of-trace.js'
+import {
+  kindMismatchError,
+  modelOf,
+  protocolOfTrace,
+  type TracedModel,
+  withMismatchAsUsageError,
+} from './model-of-trace.js'
 import type { ReplayOutput } from './result.js'
 
 declare module '../workers/messages.js' {
@@ -36,12 +44,7 @@ export async function runReplay({ trace, file, modelFile }: ReplayRequest): Prom
   const { terms } = traceKind(trace)
   if (trace.property.kind === COMPARISON_KIND)
     throw new UsageError(`expected --against with ${file}, which shows where two ${terms.kind}s differ, got none`)
-  const model = await modelOf(trace, file, modelFile)
-  const verdict = withMismatchAsUsageError(trace, file, () =>
-    isAssertionsProperty(model.suite, model.property.name)
-      ? replayAssertion(trace, model)
-      : toModel(model.protocol).replay(trace, model.property),
-  )
+  const { model, verdict } = await judgeTrace({ trace, file, modelFile })
   if (verdict === undefined) throw kindMismatchError(model.property, trace, file)
   const { failsAt, explained, isStalled, followed, ...more } = verdict
   const stall = isStalled && { verdict: 'unknown' as const, reason: noProgressVerdict(model.property).reason }
@@ -50,7 +53,33 @@ export async function runReplay({ trace, file, modelFile }: ReplayRequest): Prom
     model,
     explained,
     current: followed?.trace,
-    output: replayJson(trace, failsAt, { ...more, ...stall, ...changed }),
+    output: replayJson(trace, failsAt, { property: model.property.name, ...more, ...stall, ...changed }),
+  }
+}
+
+/** If a step now throws or fails an assertion, that is the result, whichever property the trace was recorded for. */
+async function judgeTrace({
+  trace,
+  file,
+  modelFile,
+}: ReplayRequest): Promise<{ readonly model: TracedModel; readonly verdict: ReplayVerdict | undefined }> {
+  const model = await modelOf(trace, file, modelFile)
+  try {
+    const verdict = withMismatchAsUsageError(trace, file, () =>
+      trace.verdict === undefined && isAssertionsProperty(model.suite, model.property.name)
+        ? replayAssertion(trace, model)
+        : toModel(model.protocol).replay(trace, model.property),
+    )
+    return { model, verdict }
+  } catch (error) {
+    const failed = failedAssertionOf(unwrapActionError(error))
+    if (failed === undefined) throw error
+    const found = await protocolOfTrace(trace, file, modelFile)
+    const recording = recordFailures(failureKindOf(failed), found.protocol, () => systemOf(trace, found.protocol))
+    if (!isAssertionsProperty(found.suite, recording.property.name)) throw error
+    const verdict = withMismatchAsUsageError(trace, file, () => replayAssertion(trace, recording))
+    if (verdict.followed?.trace === undefined) throw error
+    return { model: { ...found, ...recording }, verdict }
   }
 }
 

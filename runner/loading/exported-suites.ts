@@ -2,7 +2,9 @@
 import { isCollection, isRecord, isSeq } from 'immutable'
 import { hasPlainPrototype } from '../../kernel/base/index.js'
 import { declarationOf } from '../../kernel/guards/index.js'
-import type { MachineSuite, Suite } from '../../properties/index.js'
+import type { AnyProtocol } from '../../kernel/index.js'
+import type { AnyMachine } from '../../kernel/machine/index.js'
+import { type MachineSuite, machineSuite, type Suite, suite } from '../../properties/index.js'
 import { checkProved, suiteOf, withInheritedRepairs } from '../../properties/internal.js'
 
 /** The way from a file's exports to a value. A string is a property, and a number is a position among `values()`. */
@@ -14,6 +16,8 @@ export interface ExportedModel {
   readonly paths: ReadonlyMap<string, ExportPath>
   /** Every object that was reached. */
   readonly values: ReadonlySet<object>
+  /** Set if the file exports no suite, so that `suites` stand for the models that it exports directly. */
+  readonly hasOnlyModels?: true
 }
 
 interface Member {
@@ -49,8 +53,17 @@ export function findExportedSuites(exported: Readonly<Record<string, unknown>>):
       chain.map(({ step }) => step),
     )
   }
-  return { suites, paths, values }
+  if (suites.size > 0) return { suites, paths, values }
+  for (const [name, value] of Object.entries(exported)) if (isModel(value)) suites.set(name, emptySuiteOf(value))
+  return { suites, paths, values, ...(suites.size > 0 && { hasOnlyModels: true }) }
 }
+
+const isModel = (value: unknown): value is AnyProtocol | AnyMachine =>
+  hasKeys(value, 'name', 'definition') && hasKeys((value as AnyProtocol).definition, 'configs')
+
+/** It has only the properties that every suite of the model gets, such as those of a simulation. */
+const emptySuiteOf = (model: AnyProtocol | AnyMachine): Suite =>
+  'roles' in model.definition ? suite(model as never, []) : suiteOf(machineSuite(model as never, []))
 
 function inspect(value: object): { readonly suite?: Suite; readonly members?: readonly Member[] } {
   const suite = asSuite(value)

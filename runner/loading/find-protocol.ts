@@ -3,6 +3,7 @@ import { relative } from 'node:path'
 import { type AnyProtocol, protocolName } from '../../kernel/index.js'
 import type { Suite } from '../../properties/index.js'
 import { UsageError, unknownName } from '../platform/errors.js'
+import { faultlineCommand } from '../platform/shell-command.js'
 import type { Statements } from './statements.js'
 import { unknownShippedProtocol } from './unknown-protocol.js'
 
@@ -57,6 +58,9 @@ function findByShortName<
 
 export const listCommand = ({ file, suite }: Pick<ProtocolReference, 'file' | 'suite'>): string =>
   `faultline list ${file === null ? suite : `${relative('.', file)}/${suite}`}`
+
+export const runCommandOf = ({ file, suite }: Pick<ProtocolReference, 'file' | 'suite'>, config: string): string =>
+  faultlineCommand('run', file === null ? suite : `${relative('.', file)}/${suite}`, '--config', config)
 
 export function protocolIn(suites: ReadonlyMap<string, Suite>, reference: ProtocolReference): AnyProtocol {
   const { suite: key, variant } = reference

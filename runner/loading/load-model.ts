@@ -9,6 +9,8 @@ import type { Suite } from '../../properties/index.js'
 import { currentHost } from '../host/index.js'
 import { currentEnvironment } from '../platform/environment.js'
 import { UsageError } from '../platform/errors.js'
+import { relativeTo } from '../platform/file-names.js'
+import { faultlineCommand } from '../platform/shell-command.js'
 import { stackOf } from '../platform/stack.js'
 import { logVerbose } from '../platform/verbose.js'
 import { type LoadRecord, recordLoad } from './declarations.js'
@@ -70,12 +72,21 @@ async function loadModel(file: string): Promise<LoadedModel> {
   return known.model
 }
 
+/** Like `loadSuites`. If the file exports no suite, each model that it exports stands for one without properties. */
+export async function loadRunnableSuites(file: string): Promise<Map<string, Suite>> {
+  const { suites, hasOnlyModels } = await loadModel(file)
+  return hasOnlyModels ? suites : loadSuites(file)
+}
+
 /** Returns the suites by name, with machines wrapped as protocols. Throws `UsageError` if there are none. */
 export async function loadSuites(file: string): Promise<Map<string, Suite>> {
-  const { suites, names } = await loadModel(file)
-  if (suites.size > 0) return suites
+  const { suites, names, hasOnlyModels } = await loadModel(file)
+  if (suites.size > 0 && !hasOnlyModels) return suites
   const problem = `expected ${file} to export a suite, got ${names.length === 0 ? 'no exports' : shownNames(names)} (write: export const name = suite(protocol, [properties]))`
-  throw new UsageError([problem, ...loadWarnings(file).map(formatWarning)].join('\n'))
+  const hint = hasOnlyModels
+    ? [`to see what the model does: ${faultlineCommand('run', relativeTo('.', resolve(file))!)}`]
+    : []
+  throw new UsageError([problem, ...hint, ...loadWarnings(file).map(formatWarning)].join('\n'))
 }
 
 /** Returns the way from the exports of a loaded file to one of its suites. */

@@ -32,10 +32,10 @@ import { UsageError, unknownName } from '../platform/errors.js'
 import { configName } from './config-name.js'
 import { registerCopies } from './copies.js'
 import { applicableFaults, type FaultBudgets } from './fault-budgets.js'
-import { findByName, listCommand, type ProtocolReference, protocolIn } from './find-protocol.js'
+import { findByName, listCommand, type ProtocolReference, protocolIn, runCommandOf } from './find-protocol.js'
 import type { GeneratedScope } from './generated-scope.js'
 import { inheritedScopesOf } from './inherited-scopes.js'
-import { loadSuites } from './load-model.js'
+import { loadRunnableSuites, loadSuites } from './load-model.js'
 import { parseModelSpecifier } from './model-specifier.js'
 import { isSelectedByName, resolveTitle, selectedNames, selectorFor } from './property-selection.js'
 import { loadCatalogue, shippedSuites } from './shipped.js'
@@ -109,7 +109,7 @@ export function expectationAt({ suite, config, exhaustive, replacedBudgets }: Ta
 export async function suitesOf(file: string | null, wanted?: string): Promise<Map<string, Suite>> {
   const { inMemory } = currentEnvironment()
   if (inMemory?.file === file) return registerCopies(new Map([[protocolName(inMemory.suite.protocol), inMemory.suite]]))
-  return file === null ? shippedSuites(wanted) : registerCopies(await loadSuites(file))
+  return file === null ? shippedSuites(wanted) : registerCopies(await loadRunnableSuites(file))
 }
 
 interface TargetOptions extends Pick<TargetFlags, 'config' | 'property' | 'modelFile' | 'faults'> {
@@ -117,6 +117,8 @@ interface TargetOptions extends Pick<TargetFlags, 'config' | 'property' | 'model
   readonly exhaustive?: boolean
   /** Prefer the configurations that `check` runs, even with `exhaustive`. */
   readonly prefersCheckedConfig?: boolean
+  /** Accept a target without properties, and a file that exports a model but no suite. */
+  readonly needsNoProperties?: boolean
 }
 
 /** Returns every target of the catalogue. */
@@ -219,7 +221,7 @@ function chosenTargets(
 }
 
 /** Returns the suites in scope for `word`, and the protocols among them that it names. */
-export async function lookUpTarget(word: string, { modelFile }: TargetOptions) {
+export async function lookUpTarget(word: string, { modelFile, needsNoProperties }: TargetOptions) {
   const { inMemory } = currentEnvironment()
   if (inMemory !== undefined) {
     const suites = await suitesOf(inMemory.file)
@@ -230,6 +232,8 @@ export async function lookUpTarget(word: string, { modelFile }: TargetOptions) {
     throw new UsageError(`expected the name of a protocol in ${modelFile} (--model-file), got the file ${word}`)
   const file = inFile?.file ?? (modelFile === undefined ? null : resolve(modelFile))
   const name = inFile === undefined ? (file === null ? withCatalogueName(word) : word) : inFile.name
+  // This refuses a file without a suite.
+  if (file !== null && !needsNoProperties) await loadSuites(file)
   const suites = await suitesOf(file, name)
   if (name !== undefined) return { suites, found: [findByName(name, suites, file)] }
   const isFirst = (suite: Suite, i: number, all: readonly Suite[]) => all.indexOf(suite) === i
@@ -336,7 +340,7 @@ function makeTarget(
   suite: Suite,
   protocol: AnyProtocol,
   config: string | object,
-  { property, faults }: TargetOptions,
+  { property, faults, needsNoProperties }: TargetOptions,
   exhaustive?: Exhaustive,
 ): Target {
   const applicable = [
@@ -344,10 +348,11 @@ function makeTarget(
     ...applicableScripts({ suite, config, ...(exhaustive && { exhaustive }) }),
   ]
   const selected = applicable.filter(selectorFor(suite, property))
-  if (applicable.length === 0)
+  if (applicable.length === 0 && !needsNoProperties)
     throw new UsageError(
       [
         `expected properties of ${protocolName(protocol)} to check in config ${configName({ config })}, got none`,
+        `to see what the model does: ${runCommandOf(reference, typeof config === 'string' ? config : JSON.stringify(config))}`,
         ...suiteWarnings(suite).map(formatWarning),
       ].join('\n'),
     )

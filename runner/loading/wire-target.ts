@@ -1,7 +1,8 @@
 /** Converts a target to a serialisable form for workers, and back. */
-import { recordAssertions } from '../../explore/analyses/assertions/index.js'
+import { recordFailures } from '../../explore/analyses/assertions/index.js'
 import { schedulerDefault } from '../../explore/index.js'
 import { type AnyProtocol, System, type SystemOptions } from '../../kernel/index.js'
+import type { StepFailureKind } from '../../kernel/vocabulary/assertions/index.js'
 import type { AnyProperty, Suite } from '../../properties/index.js'
 import { ASSERTIONS_HOLD, assertionsPlaceholder } from '../../properties/internal.js'
 import { registerCopies } from './copies.js'
@@ -31,8 +32,8 @@ export interface WireTarget {
   /** Name of the scheduler. */
   readonly scheduler: string
   readonly properties: readonly string[]
-  /** Loads the model in which a failed assertion is a step, with `assertions hold` as its only property. */
-  readonly recordsAssertions?: true
+  /** Loads the model in which this kind of failure is a step, with the property that it violates as the only one. */
+  readonly records?: StepFailureKind
 }
 
 /** `scheduler` may be omitted for jobs that do not sample. */
@@ -90,8 +91,8 @@ export async function loadWireTarget(target: WireTarget): Promise<WorkerModel> {
     ...(lastTick && { lastTick }),
     ...(stream && { stream }),
   }
-  if (target.recordsAssertions) {
-    const recording = recordAssertions(protocol, () => new System(protocol, options))
+  if (target.records !== undefined) {
+    const recording = recordFailures(target.records, protocol, () => new System(protocol, options))
     return { suite, protocol: recording.protocol, properties: [recording.property], options }
   }
   const isListed = suite.properties.some(({ name }) => name === ASSERTIONS_HOLD)

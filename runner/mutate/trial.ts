@@ -6,6 +6,7 @@ import { isLiveness, isReachability, isSafety, requiresProgress } from '../../ke
 import { type AnyProtocol, type Budgets, ModelError, protocolName } from '../../kernel/index.js'
 import type { AnyProperty, Suite } from '../../properties/index.js'
 import { CHECK_OPTIONS } from '../check/options.js'
+import { traceFailedAssertion, traceOnlyAssertions } from '../check/phases/assertion.js'
 import { startDirectRuns } from '../check/phases/direct.js'
 import { checkPhases } from '../check/phases/index.js'
 import { checkPlan } from '../check/plan.js'
@@ -111,7 +112,9 @@ export function runTrial(suite: Suite, protocol: AnyProtocol, request: TrialRequ
       // Shrinking cannot change a result.
       const all = checkPhases(() => false)
       // Direct runs only withdraw passes, so they kill no mutant.
-      const phases = { ...all, opening: all.opening.filter((phase) => phase !== startDirectRuns) }
+      const opening = all.opening.filter((phase) => phase !== startDirectRuns)
+      const closing = all.closing.map((phase) => (phase === traceFailedAssertion ? traceOnlyAssertions : phase))
+      const phases = { ...all, opening, closing }
       // In a neighbour, the original may violate some properties, and the others are still of interest.
       const bail = effort !== 'neighbour' && effort !== 'retrial'
       const flags = { config, seed, bail, database: false, ...(faults && { faults }) }

@@ -3,7 +3,6 @@
 import { DEPTH_DEFAULT } from '../../explore/index.js'
 import { isShipped, ModelError } from '../../kernel/index.js'
 import type { BudgetName } from '../../kernel/system/index.js'
-import { failedAssertionOf } from '../../kernel/vocabulary/assertions/index.js'
 import {
   type CheckedSetting,
   type FailingFaults,
@@ -83,6 +82,6 @@ async function tryFaults(
     return undefined
   } catch (error) {
     if (!(error instanceof ModelError)) throw error
-    return failedAssertionOf(error) === undefined && error.missingTool === undefined ? error : undefined
+    return error.assertion === undefined && error.missingTool === undefined ? error : undefined
   }
 }

@@ -7,7 +7,8 @@ import { type Verdict, worst } from '../../checkers/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import { isScript } from '../../kernel/base/property-kinds/index.js'
 import { propertiesFor } from '../../properties/index.js'
-import { ASSERTIONS_HOLD } from '../../properties/internal.js'
+import { ASSERTIONS_HOLD, isAssertionsProperty } from '../../properties/internal.js'
+import { NO_EXCEPTIONS } from '../../properties/kinds/failures/index.js'
 import { findTitle, propertyTitle } from '../../traces/index.js'
 import { isAcceptedAt } from '../loading/accepted.js'
 import { brokenFiles } from '../loading/project-groups.js'
@@ -148,8 +149,10 @@ function targetSummary(result: TargetResult, basis: Basis, isInProject: boolean)
   const isError = error !== undefined && !(isCounted && status === 'failed')
   const file = isInProject ? relativeTo('.', target.reference.file) : null
   const invalid = result.properties.filter((property) => property.verdict === 'invalid')
-  // Nothing is expected of the other properties of a planted bug.
-  const judged = own === 'expectation' && target.caughtBy !== null ? [] : invalid
+  // Nothing is expected of the other properties of a planted bug, but it must not throw.
+  const isPlanted = target.caughtBy !== null
+  const thrown = invalid.filter(({ name }) => name === NO_EXCEPTIONS && isAssertionsProperty(target.suite, name))
+  const judged = isPlanted && (own === 'expectation' || thrown.length > 0) ? thrown : invalid
   const failing = judged.filter((property) => propertyStatus(target, property, own) === 'failed')
   const skipped = result.properties.filter(
     (each) => target.caughtBy === null && !each.inherited && propertyStatus(target, each, own) === 'skipped',
@@ -163,7 +166,7 @@ function targetSummary(result: TargetResult, basis: Basis, isInProject: boolean)
     status: isError ? 'error' : status,
     isCounted: isCounted || isError,
     isSkipped,
-    isPlanted: target.caughtBy !== null,
+    isPlanted,
     violated: failing.filter((each) => !isKnown(each)).map(propertyTitle),
     known: failing.filter(isKnown).map(propertyTitle),
     undeclared: skipped.filter((each) => each.verdict === 'invalid').map(propertyTitle),

@@ -59,7 +59,6 @@ describe('a machine', () => {
         ),
         Slip: ({ n, term }) => {
           if (n < 2) return false
-          if (mistake === 'throw') fail()
           if (mistake === 'key') term.get(untyped('b'))
           return untyped({ value: { n: 3 }, variable: { m: 1 } }[mistake] ?? false)
         },
@@ -76,7 +75,6 @@ describe('a machine', () => {
 
   describe.each(['check', 'exhaust', 'depth-first'] as const)('in %s', (search) => {
     test.each([
-      ['throw', 'counter: Slip: it threw: boom', 'throw new Error'],
       ['key', 'counter: Slip: expected a key of variable term', "untyped('b')"],
       ['field', "counter: property 'p': it reads the field", 'sent.filter((each)'],
       ['value', 'counter: Slip: expected a value of variable n', 'Slip:'],
@@ -211,8 +209,6 @@ describe('a protocol', () => {
 
   describe.each(Object.keys(SEARCHES) as (keyof typeof SEARCHES)[])('in %s', (search) => {
     test.each([
-      ['throw', 'node.receive.step: the handler threw: boom', 'throw new Error'],
-      ['kept', 'node.receive.step: the handler threw: boom', 'throw new Error'],
       ['result', 'node.receive.step: expected next(state, …)', 'step: (state'],
       ['observer throw', 'observers.last.observe: the handler threw: boom', 'throw new Error'],
       ['observer result', 'observers.last.observe: state: expected an Immutable', 'observe:'],
@@ -227,6 +223,13 @@ describe('a protocol', () => {
       expect(failure.problem).toContain(problem)
       expect(failure.line).toContain(line)
       expect(failure.steps).toEqual([1, 2, 3].map((step) => `${step} deliver step from node to node`))
+    })
+
+    test.each(['throw', 'kept'])('%s is a counterexample', async (mistake) => {
+      const { traces } = await SEARCHES[search](untyped(suite(counter(mistake), [always('p', () => true)])))
+      expect(traces.map(({ property, steps, why }) => [property.name, steps.length, why])).toEqual([
+        ['no exceptions', 3, [expect.stringContaining('Error: boom (test/api/model-errors')]],
+      ])
     })
   })
 })

@@ -31,6 +31,8 @@ const CHANGED_ANSWERS: Readonly<Record<string, Partial<Case>>> = {
     exitCodes: [2],
     pattern: 'no two operations overlapped.*no operation hangs +finally +proved',
   },
+  // Its handler throws, which is a counterexample now.
+  'inputs-leaps/error-after-a-leap': { exitCodes: [1] },
   // The only writer has committed, so the two lists refute read uncommitted too.
   'checkers/inputs/two-lists': { pattern: 'no level holds.*✗ read-committed' },
   // If nothing has passed, only a verbose report says what was checked.

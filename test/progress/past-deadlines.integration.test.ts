@@ -101,11 +101,12 @@ describe('a bug beyond the horizon', () => {
     expect((await check(subject)).targets[0]!.properties[0]).toMatchObject(failed)
   })
 
-  test('may be an error of a handler', async () => {
+  test('may be an exception of a handler', async () => {
     const onRepeat = (): void => {
       throw new Error('no second job')
     }
-    await expect(searched(jobs({ onRepeat }))).rejects.toThrow(/no second job.*past the deadline at tick 5/)
+    const { verdict, traces } = await searched(jobs({ onRepeat }))
+    expect([verdict, traces[0]!.why]).toEqual(['invalid', [expect.stringContaining('no second job')]])
   })
 
   test.each([() => ({ type: 'holds' }), (_config: object) => ({ type: 'holds' })])(

@@ -69,7 +69,7 @@ test('a model that throws only in a world has failed there, and no further world
   const isNatural = always<View>('is natural', ({ nodes }) => nodes.counter[0]!.total >= 0)
   const { named, world } = await checkWith(suite(throwing, [isNatural]))
   expect([named.verdict, named.worlds]).toEqual(['valid', undefined])
-  expect(world!.error!.message).toContain('overflow')
+  expect(world!.counterexamples.get('no exceptions')!.why[0]).toContain('overflow')
   expect(world!.world).not.toHaveProperty('isUnconfirmed')
 })
 

@@ -3,7 +3,7 @@ import * as fc from 'fast-check'
 import { Record } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
-import { always, finallyHolds, history, type OpId, type Suite, suite, vocabulary } from '../../index.js'
+import { always, finallyHolds, history, ModelError, type OpId, type Suite, suite, vocabulary } from '../../index.js'
 import type { CheckInputs } from '../../runner/check/check-state.js'
 import { CHECK_OPTIONS, checkPlan, type TargetOutcome } from '../../runner/check/index.js'
 import { shardFindingsOf } from '../../runner/check/phases/shards.js'
@@ -42,7 +42,7 @@ const safe = role({
   invoke: { open: (state, { id }) => next(state.set('op', id), setTimer('turn')) },
   timeout: {
     turn: (state, { config }) => {
-      if (state.matched === config.error) throw new Error('jammed')
+      if (state.matched === config.error) throw new ModelError('safe', 'jammed')
       const result = state.matched === config.violation ? 'wrong' : state.matched === config.undecided ? 'odd' : 'shut'
       const turn = (digit: number) =>
         CODE[state.matched] === digit

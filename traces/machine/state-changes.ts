@@ -2,7 +2,7 @@
 
 import { isRecord } from '../../kernel/base/index.js'
 import { canonicalText, type Json } from '../../kernel/index.js'
-import { ASSERTION_MARKER } from '../../kernel/vocabulary/assertions/index.js'
+import { markerWords } from '../../kernel/vocabulary/assertions/index.js'
 import { changesBetween } from '../changes.js'
 import { changeWords, memberChangeWords } from '../render/words/change.js'
 import { valueWords } from '../render/words/value.js'
@@ -44,7 +44,8 @@ export const stepWords = (before: MachineTraceStep['state'] | undefined, now: Ma
 
 const dataChanges = (before: MachineTraceStep['state'] | undefined, now: MachineTraceStep['state']): string[] =>
   Object.entries(withoutPositions(now)).flatMap(([variable, value]) => {
-    if (variable === ASSERTION_MARKER) return value === null ? [] : ['assertion failed']
+    const failure = markerWords(variable)
+    if (failure !== undefined) return value === null ? [] : [failure]
     return change(variable, before?.[variable], value)
   })
 

@@ -5,6 +5,7 @@
 import { eventDefinitionOf } from '../../kernel/base/events/index.js'
 import type { Json } from '../../kernel/index.js'
 import { citedSteps, sentencesOf } from '../explanation/index.js'
+import { loggingSteps } from '../logs/index.js'
 import type { SentMessage, TraceStep } from '../trace.js'
 import { neededOvertakes } from './ingredients.js'
 import type { FoldedCall, StepRow } from './rows.js'
@@ -119,6 +120,7 @@ export function referencedSteps(scene: Scene): Set<number> {
   return new Set([
     ...located,
     ...citedSteps(sentencesOf(trace)),
+    ...loggingSteps(trace),
     ...remarks.flatMap(({ step }) => step ?? []),
     ...neededOvertakes(scene).flatMap(({ step, overtaken }) => [step, overtaken.sentAt]),
     ...(trace.lasso === undefined ? [] : [trace.lasso.start, trace.lasso.start + 1]),

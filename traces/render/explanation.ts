@@ -4,9 +4,9 @@ import { propertyTitle } from '../property.js'
 import type { Trace } from '../trace.js'
 import { isViolation } from './lasso.js'
 
-/** Returns the trace's explanation, or a default sentence if it has none. */
+/** Returns the trace's explanation, or a default sentence if it has none. A plain run needs none. */
 export const reasonsOf = (trace: Trace): readonly ExplanationSentence[] =>
-  trace.why.length > 0 ? sentencesOf(trace) : [{ parts: defaultReason(trace) }]
+  trace.why.length > 0 || trace.origin.by === 'run' ? sentencesOf(trace) : [{ parts: defaultReason(trace) }]
 
 function defaultReason(trace: Trace): SentencePart[] {
   const { steps, property } = trace

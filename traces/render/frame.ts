@@ -87,6 +87,7 @@ const SCRIPT_TITLES = { followed: 'FOLLOWED', impossible: '✗ IMPOSSIBLE', unde
 
 function titlePhrases(frame: CounterexampleFrame): Phrase[] {
   const { property, verdict, target, origin } = frame
+  if (origin?.by === 'run') return [phrase(`RUN: ${titleName(target)}`, 'strong')]
   const failure = verdict === 'unknown' ? '? NO PROGRESS' : '✗ VIOLATED'
   const pass = isJudgedOnAnyRun(property) ? 'HOLDS' : 'NOT VIOLATED'
   const ordinary = verdict !== 'holds' ? failure : isWitness(frame) ? 'REACHED' : pass

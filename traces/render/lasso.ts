@@ -40,6 +40,7 @@ export const endWords = (trace: Trace): Phrase =>
 export function endText(trace: Trace): string {
   const { lasso, steps, verdict, origin } = trace
   if (origin.script !== undefined) return SCRIPT_WORDS[origin.script].ending
+  if (origin.by === 'run') return 'the run ends here'
   if (isWitness(trace)) return 'reached here'
   if (verdict === 'holds') return isJudgedOnAnyRun(trace.property) ? 'holds up to here' : 'not violated up to here'
   if (verdict === 'unknown') return '✗ no progress found from here'

@@ -61,8 +61,10 @@ export interface MachinePage {
   readonly kind: 'machine'
   readonly version: typeof SPACE_PAGE_VERSION
   readonly machine: string
-  /** The violated property; absent for another tool's trace, which does not name it. */
+  /** The violated property; absent for a plain run, and for another tool's trace, which does not name it. */
   readonly property?: { readonly name: string; readonly kind: string }
+  /** Set if the steps reach the property, which is a `sometimes`. */
+  readonly isWitness?: true
   /** Present for the run of a script, which violates nothing. */
   readonly script?: ScriptEnd
   readonly facts: readonly string[]

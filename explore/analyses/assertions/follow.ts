@@ -1,6 +1,7 @@
-/** Takes the steps that led to a failed assertion on the recording model. */
+/** Takes the steps that led to a failed assertion or an exception on the recording model. */
 
 import {
+  type ChosenEvent,
   canonicalText,
   localJson,
   Run,
@@ -10,14 +11,16 @@ import {
   systemKind,
 } from '../../../kernel/index.js'
 import { listAlternatives } from '../../../kernel/system/draws/index.js'
-import { ASSERTION_MARKER, type FailedAssertion } from '../../../kernel/vocabulary/assertions/index.js'
+import { FAILURE_MARKERS, type FailedAssertion, failureKindOf } from '../../../kernel/vocabulary/assertions/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
+import { failureKindNamed } from '../../../properties/kinds/failures/index.js'
+import { explanationFields, sentencesOf } from '../../../traces/explanation/index.js'
 import { ReplayMismatch, systemOf, type Trace, traceKind } from '../../../traces/index.js'
-import { storedChoicesOf } from '../../../traces/machine/index.js'
+import { machineTraceOf, storedChoicesOf, traceOfMachine } from '../../../traces/machine/index.js'
 import type { ReplayVerdict } from '../../exhaustive/model/index.js'
 import { followTrace } from '../../following/follow-trace.js'
 import { Judge } from '../../judging/judge.js'
-import { checkedTrace, explain } from '../../judging/recorded.js'
+import { checkedTrace } from '../../judging/recorded.js'
 import type { RecordingModel } from './recording.js'
 
 /**
@@ -27,12 +30,39 @@ import type { RecordingModel } from './recording.js'
 export function reproduceAssertion(failed: FailedAssertion, property: AnyProperty, judge: Judge): Run | undefined {
   const { system } = judge
   const { schedule, machineSteps } = failed
-  const run =
-    machineSteps === undefined ? replayEnabled(system, schedule) : followStates(system, machineSteps, schedule)
+  const run = machineSteps === undefined ? replayEnabled(system, schedule) : followStates(system, machineSteps, failed)
   // The failing event is missing if the error arose while the enabled events were listed, as it does for a machine.
   if (judge.failsAt(run, property) === undefined) takeStepTo(run, (state) => judge.answer(property, state) !== true)
   const failsAt = judge.failsAt(run, property)
-  return failsAt === undefined ? undefined : run.prefix(failsAt)
+  return failsAt === undefined ? continueToFailure(run, property, judge) : run.prefix(failsAt)
+}
+
+/** The steps that `continueToFailure` may try. */
+const FURTHER_STEPS_MAX = 1_000
+
+/** A test of quiescence or progress runs handlers ahead of its run, so the failure may lie a few steps beyond the schedule. */
+function continueToFailure(start: Run, property: AnyProperty, judge: Judge): Run | undefined {
+  const { system } = judge
+  const queue = [start]
+  const seen = new Set<string>()
+  let stepsLeft = FURTHER_STEPS_MAX / (system.cluster.protocol.definition.runtime?.stepCost ?? 1)
+  for (const run of queue)
+    for (const choice of choicesAfter(run)) {
+      if (stepsLeft-- <= 0) return undefined
+      const longer = run.prefix(run.length)
+      longer.take(choice)
+      if (judge.answer(property, longer.last) !== true) return longer
+      if (!seen.has(longer.last.join())) queue.push(longer)
+      seen.add(longer.last.join())
+    }
+  return undefined
+}
+
+function* choicesAfter({ system, last }: Run): Iterable<ChosenEvent> {
+  const events: number[] = []
+  system.enabled(last, events, events)
+  for (const event of events)
+    for (const alternative of listAlternatives(system, last, event).alternatives) yield { event, alternative }
 }
 
 /**
@@ -42,13 +72,14 @@ export function reproduceAssertion(failed: FailedAssertion, property: AnyPropert
 function followStates(
   system: System,
   allSteps: NonNullable<FailedAssertion['machineSteps']>,
-  schedule: FailedAssertion['schedule'],
+  failed: FailedAssertion,
 ): Run {
+  const { schedule } = failed
   const run = new Run(system)
   const steps = allSteps.slice(1 - systemKind(system).setupSteps(system))
   for (let i = 0; i <= steps.length; i++) {
     const drawn = storedChoicesOf(schedule[i]) && run.resolve(schedule[i]!)
-    const wanted = steps[i] && canonicalText({ ...steps[i]!.state, [ASSERTION_MARKER]: null })
+    const wanted = steps[i] && canonicalText({ ...steps[i]!.state, [FAILURE_MARKERS[failureKindOf(failed)]]: null })
     if (drawn !== undefined) run.take(drawn)
     else if (wanted !== undefined) takeStepTo(run, (next) => canonicalText(localJson(system, next[0]!)) === wanted)
   }
@@ -57,19 +88,16 @@ function followStates(
 
 /** Extends the run by the first step whose successor is wanted, if one is found. */
 function takeStepTo(run: Run, isWanted: (state: State) => boolean): void {
-  const { system, last } = run
-  const events: number[] = []
-  system.enabled(last, events, events)
-  for (const event of events)
-    for (const alternative of listAlternatives(system, last, event).alternatives)
-      if (isWanted(system.successor(last, event, alternative))) {
-        run.take({ event, alternative })
-        return
-      }
+  for (const choice of choicesAfter(run))
+    if (isWanted(run.system.successor(run.last, choice.event, choice.alternative))) {
+      run.take(choice)
+      return
+    }
 }
 
 /** Any fix changes what the failing step does, so the trace of a changed model is followed as closely as possible. */
-export function replayAssertion(trace: Trace, { protocol, property }: RecordingModel): ReplayVerdict {
+export function replayAssertion(given: Trace, { protocol, property }: RecordingModel): ReplayVerdict {
+  const trace = given.machine ? withMarker(given, FAILURE_MARKERS[failureKindNamed(property.name)]) : given
   const system = systemOf(trace, protocol)
   const judge = new Judge(system)
   const setupSteps = systemKind(system).setupSteps(system)
@@ -80,11 +108,20 @@ export function replayAssertion(trace: Trace, { protocol, property }: RecordingM
   const steps = Math.max(0, run.length - setupSteps)
   if (end === undefined) return { failsAt: undefined, followed: { steps } }
   const failing = run.prefix(end)
-  // The message or the line may have changed. A machine's trace has them in its last state, so it would differ.
-  if (exact !== undefined) return { failsAt: end - setupSteps, explained: explain(failing, property, judge) }
   const { modelFile, origin } = trace
   const current = checkedTrace(failing, property, judge, { modelFile, origin, minimality: 'unshrunk' })
+  // The message or the line may have changed. A machine's trace has them in its last state, so it would differ.
+  if (exact !== undefined) return { failsAt: end - setupSteps, explained: explanationFields(sentencesOf(current)) }
   return { failsAt: end - setupSteps, followed: { steps, trace: current } }
+}
+
+/** A trace of another property lacks the variable of the recording machine. */
+function withMarker(trace: Trace, marker: string): Trace {
+  const file = machineTraceOf(trace)
+  return traceOfMachine({
+    ...file,
+    steps: file.steps.map((step) => ({ ...step, state: { [marker]: null, ...step.state } })),
+  })
 }
 
 function replayIfUnchanged(trace: Trace, system: System): Run | undefined {

@@ -1,3 +1,3 @@
-/** Turns a failed assertion into a counterexample, on a copy of the model in which the failing step exists. */
+/** Turns a failed assertion or an exception into a counterexample, on a copy of the model in which the failing step exists. */
 export { replayAssertion, reproduceAssertion } from './follow.js'
-export { type RecordingModel, recordAssertions } from './recording.js'
+export { type RecordingModel, recordFailures } from './recording.js'

@@ -10,6 +10,7 @@ import {
   toJson,
 } from '../../../kernel/index.js'
 import { type AnyProperty, propertiesFor, type Suite } from '../../../properties/index.js'
+import { exceptionsPlaceholder } from '../../../properties/internal.js'
 import { StepRecorder, type TraceStep } from '../../../traces/index.js'
 import type { StepperSetting, StepTextCache } from '../../../traces/report/index.js'
 import { Judge } from '../../judging/judge.js'
@@ -55,9 +56,8 @@ export class Session {
     this.#options = optionsOf(named ?? setting.config, setting)
     this.#system = new System(this.protocol, this.#options)
     this.#judge = new Judge(this.#system)
-    this.properties = propertiesFor(suite, this.configName ?? setting.config)
-    if (this.properties.length === 0)
-      throw new StepperRequestError(`expected properties that apply to the configuration ${this.configName}, got none`)
+    const applicable = propertiesFor(suite, this.configName ?? setting.config)
+    this.properties = applicable.length === 0 ? [exceptionsPlaceholder] : applicable
     this.targetProperty = setting.property === null ? undefined : this.propertyNamed(setting.property)
   }
 

@@ -5,7 +5,7 @@
  * text. Keeping the best of a total order gives the same result for any order and any repetition of the facts. That is
  * why a verdict does not depend on which worker or shard answers first.
  */
-import { failedAssertionOf } from '../../../kernel/vocabulary/assertions/index.js'
+import { type FailedAssertion, failedAssertionOf } from '../../../kernel/vocabulary/assertions/index.js'
 import type { ComparisonFact, LedgerFact, RunSource, StopFact } from './facts.js'
 
 export type StrongestFacts = { readonly [Fact in LedgerFact as Fact['type']]?: Fact }
@@ -44,6 +44,10 @@ const STALL_ORDER: readonly RunSource[] = ['search', 'run', 'guided', 'shard']
  */
 const ERROR_ORDER: readonly (RunSource | undefined)[] = ['run', 'saved', 'guided', undefined]
 const COMPARISON_ORDER: readonly ComparisonFact['status'][] = ['lapsed', 'unknown', 'applies']
+/** A planted bug may be expected to fail an assertion, so that must not hide an exception. Both can be drawn, unlike other errors. */
+const failureRank = (failed: FailedAssertion | undefined): number =>
+  failed === undefined ? 2 : Number(failed.exception === undefined)
+
 const STOP_ORDER: readonly StopFact['by'][] = ['assertion', 'bail', 'skipped', 'limit']
 
 /**
@@ -74,7 +78,7 @@ function rankOf(fact: LedgerFact): number[] {
     case 'stop':
       return [STOP_ORDER.indexOf(fact.by)]
     case 'error':
-      return [Number(failedAssertionOf(fact.error) === undefined), ERROR_ORDER.indexOf(fact.source)]
+      return [failureRank(failedAssertionOf(fact.error)), ERROR_ORDER.indexOf(fact.source)]
     default:
       return []
   }

@@ -1,7 +1,9 @@
 /** Turns the steps and faults of one process into actions, which test and advance its position. */
+
 import { ModelError, unknownNameError } from '../../base/errors.js'
 import { canonicalText, toJson } from '../../base/json.js'
 import { suggestName } from '../../base/nearest.js'
+import { UsageError } from '../../base/usage-error.js'
 import { defineInspection } from '../../guards/inspection.js'
 import { createTrapPrototype } from '../../guards/unknown-fields.js'
 import { withLocation } from '../../user-code/error-location.js'
@@ -167,10 +169,10 @@ export class ProcessActions {
   #idIn(sequence: unknown, id: unknown): unknown {
     const named = this.surroundings.processes.filter(({ definition }) => definition === sequence)
     if (named.length === 0)
-      throw new TypeError('expected at.of to be given a sequence that `processes` returns; for an id, use at.get')
+      throw new UsageError('expected at.of to be given a sequence that `processes` returns; for an id, use at.get')
     const ids = named.flatMap((each) => each.ids)
     if (id !== undefined || ids.length === 1) return id ?? ids[0]
-    throw new TypeError(`expected an id of ${named[0]!.name} as the second argument of at.of, got none`)
+    throw new UsageError(`expected an id of ${named[0]!.name} as the second argument of at.of, got none`)
   }
 }
 

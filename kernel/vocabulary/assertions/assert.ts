@@ -1,9 +1,5 @@
-/**
- * Assertions in handlers and actions. A failure is thrown as a `ModelError` with the field `assertion`, so it ends every
- * search, whichever properties that search judges. The runner reports it as a violation (see `explore/analyses/assertions/`).
- */
-import { ModelError } from '../../base/errors.js'
-import { messageWithLine } from '../../user-code/error-location.js'
+/** Assertions in handlers and actions. `failure.ts` says what becomes of one that fails. */
+import { UsageError } from '../../base/usage-error.js'
 import { guardState } from '../../user-code/scope.js'
 
 // The state is global because a model may be loaded with its own copy of this module.
@@ -24,7 +20,7 @@ export function assert(condition: unknown, message = 'the condition is false'): 
   // Real code runs without a scope, and may assert that a callback exists or handle the exception.
   const isInModel = guardState.scope !== undefined
   if (isInModel && typeof condition === 'function')
-    throw new TypeError('assert got a function, which is always true. Pass the condition itself')
+    throw new UsageError('assert got a function, which is always true. Pass the condition itself')
   if (condition) return
   const error = Object.assign(new Error(message), { name: 'AssertionError', code: 'ERR_ASSERTION' })
   // The stack starts at the caller, whose line the reports cite.
@@ -46,31 +42,4 @@ export function enforceAssertions<T>(call: () => T): T {
   } finally {
     currentCall.failure = outer
   }
-}
-
-/**
- * The message type or variable that records a failure in the model from which its trace is made. The parentheses keep it
- * apart from the user's names.
- */
-export const ASSERTION_MARKER = '(assertion failed)'
-
-/** Returns the message and source line of a failed assertion. Each assertion library has its own class, so the name decides. */
-export const describeAssertion = (thrown: unknown): string | undefined =>
-  (thrown as Error | undefined)?.name === 'AssertionError' ? messageWithLine(thrown) : undefined
-
-/** Marks the error of a handler or an action if a failed assertion caused it. */
-export function markAssertion<T>(error: T): T {
-  if (!(error instanceof ModelError)) return error
-  const assertion = describeAssertion(error.cause)
-  if (assertion !== undefined) error.assertion = assertion
-  return error
-}
-
-/** A failed assertion with the steps that led to it. Survives structured cloning. */
-export type FailedAssertion = Pick<ModelError, 'schedule' | 'machineSteps'> & { readonly assertion: string }
-
-export function failedAssertionOf(error: unknown): FailedAssertion | undefined {
-  if (!(error instanceof ModelError) || error.assertion === undefined) return undefined
-  const { assertion, schedule, machineSteps } = error
-  return { assertion, schedule, ...(machineSteps && { machineSteps }) }
 }

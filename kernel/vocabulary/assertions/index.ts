@@ -1,9 +1,11 @@
-/** Assertions in handlers and actions, and their failures as data. */
+/** Assertions in handlers and actions, and failed assertions and exceptions as data. */
+export { assert, enforceAssertions } from './assert.js'
 export {
-  ASSERTION_MARKER,
-  assert,
-  describeAssertion,
-  enforceAssertions,
+  describeFailure,
+  FAILURE_MARKERS,
   type FailedAssertion,
   failedAssertionOf,
-} from './assert.js'
+  failureKindOf,
+  markerWords,
+  type StepFailureKind,
+} from './failure.js'

@@ -39,12 +39,31 @@ export class InputTree extends HistoryTree<InputStep> {
   private readonly opaqueStarts = new Set<string>()
   private readonly live = new Map<InputStep, LiveNode>()
   private liveCode = 0
+  /** Present during `stepsTakenBy`. */
+  private taken: InputStep[] | undefined
+
+  /** Returns the steps that `extend` gives during the call. */
+  stepsTakenBy(call: () => unknown): InputStep[] {
+    this.taken = []
+    try {
+      call()
+      return this.taken
+    } finally {
+      this.taken = undefined
+    }
+  }
 
   /**
    * Returns the step for an input after `parent`. `time` distinguishes steps only if they read the clock. For a service,
    * a step that leaves nothing pending is represented by the first one that left the same memory.
    */
-  extend(
+  extend(...args: Parameters<InputTree['stepAfter']>): InputStep {
+    const step = this.stepAfter(...args)
+    this.taken?.push(step)
+    return step
+  }
+
+  private stepAfter(
     sandbox: Sandbox,
     parent: InputStep | undefined,
     event: NodeInput,

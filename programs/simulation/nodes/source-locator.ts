@@ -84,6 +84,16 @@ export class SourceLocator {
     ]
   }
 
+  /** What the program logs in a transition. Its inputs are found by repeating it, since a service's state may have another history. */
+  logOf(after: ProgramState, context: NodeContext, repeat: () => unknown): string[] {
+    const end = this.program.stepOf(after.step, context)
+    const taken = this.program.treeOf(context).stepsTakenBy(repeat)
+    const history = taken.find((step) => step === end || step.representative === end)?.history() ?? []
+    if (history.length === 0) return []
+    const outputs = this.replayWith({ keepsLogs: true }, history)
+    return history.flatMap((step, i) => (taken.includes(step) ? (outputs[i]!.logged ?? []) : []))
+  }
+
   /** The requests that the transition sends to real servers, in order. */
   trafficOf(before: ProgramState, after: ProgramState, context: NodeContext): ServerTraffic | undefined {
     const previous = this.program.stepOf(before.step, context)
@@ -200,15 +210,18 @@ export class SourceLocator {
 
   private outputOf(step: InputStep): NodeOutput {
     if (!this.outputs.has(step)) {
-      const { sandbox } = this
       const history = step.history()
-      const inputs = history.map(({ input }, i) =>
-        i > 0 ? input : JSON.stringify({ ...JSON.parse(input), locates: true }),
-      )
-      for (const [i, text] of sandbox.run(sandbox.create(), inputs).entries())
-        this.outputs.set(history[i]!, JSON.parse(text))
+      for (const [i, output] of this.replayWith({ locates: true }, history).entries())
+        this.outputs.set(history[i]!, output)
     }
     return this.outputs.get(step)!
+  }
+
+  /** Replays a history on a new node, whose start has these further fields. */
+  private replayWith(fields: { locates: true } | { keepsLogs: true }, history: readonly InputStep[]): NodeOutput[] {
+    const { sandbox } = this
+    const inputs = history.map(({ input }, i) => (i > 0 ? input : JSON.stringify({ ...JSON.parse(input), ...fields })))
+    return Array.from(sandbox.run(sandbox.create(), inputs), (text) => JSON.parse(text) as NodeOutput)
   }
 
   /** Replays a history, and follows each promise back to the input that caused it. In order of creation. */

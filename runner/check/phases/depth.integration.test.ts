@@ -83,8 +83,10 @@ test('guided search keeps the default depth, and so makes many rollouts', async 
   expect(guided!.rollouts).toBeGreaterThan(9)
 })
 
-test('an error that only a longer run meets is reported', async () => {
-  await expect(check(rally(500, 300), endsAt(500))).rejects.toThrow('dropped')
+const THROWN = { name: 'no exceptions', verdict: 'invalid' }
+
+test('an exception that only a longer run meets is reported', async () => {
+  expect((await check(rally(500, 300), endsAt(500))).properties[0]).toMatchObject(THROWN)
 })
 
 test('the depth stays if it was given, if the runs end, or if neither a finally nor a client waits for their end', async () => {
@@ -156,6 +158,7 @@ test('a client that waits forever raises no depth', async () => {
   expect((await check(relay({ operations: 250, hops: 1, stuckAt: 3 }), answersBelow(9))).depth).toBeUndefined()
 })
 
-test('an error in a late operation is reported', async () => {
-  await expect(check(relay({ operations: 250, hops: 1, throwsAt: 150 }), answersBelow(999))).rejects.toThrow('dropped')
+test('an exception in a late operation is reported', async () => {
+  const { properties } = await check(relay({ operations: 250, hops: 1, throwsAt: 150 }), answersBelow(999))
+  expect(properties[0]).toMatchObject(THROWN)
 })

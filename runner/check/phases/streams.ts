@@ -10,6 +10,7 @@
  */
 import { type LedgerFact, runPhases } from '../../../explore/verdicts/ledger/index.js'
 import { ASSERTIONS_HOLD } from '../../../properties/internal.js'
+import { violatedFailureProperties } from '../../counterexamples/assertions.js'
 import { type CheckPhase, CheckState, type SharedState } from '../check-state.js'
 import { isSafetySettled } from '../proof.js'
 import type { SamplingPlan } from '../sampling-plan.js'
@@ -38,7 +39,7 @@ export function needsStreams(state: SharedState): boolean {
 }
 
 const isDecided = (state: SharedState): boolean =>
-  state.isDecided || state.ledger.error !== undefined || state.ledger.hasWitness(ASSERTIONS_HOLD)
+  state.isDecided || state.ledger.error !== undefined || violatedFailureProperties(state.ledger).length > 0
 
 /** `plan` has the limits of a whole check. The streams are tried in their order, up to the first that decides the target. */
 export async function checkStreams(state: SharedState, plan: SamplingPlan): Promise<void> {
@@ -80,7 +81,7 @@ const STREAM_PHASES: readonly CheckPhase[] = [
 
 /** The index and the path of a run mean another run on stream 0, where later phases would repeat them, so only the trace is kept. */
 function findingsOf({ ledger, evidence }: CheckState, stream: number): LedgerFact[] {
-  const names = new Set([...evidence.checked.map(({ name }) => name), ASSERTIONS_HOLD])
+  const names = new Set([...evidence.checked.map(({ name }) => name), ...violatedFailureProperties(ledger)])
   const found = [...names].flatMap((name): LedgerFact[] => {
     const { witness, stall } = ledger.about(name)
     const fact = witness ?? stall

@@ -63,7 +63,7 @@ test.each([
   ['does not compile', 'export const = 1'],
   ['throws', 'throw new Error("no database")'],
   ['exports no suite', 'export const x = 1'],
-  ['has a handler that throws', counter({ onTick: 'throw new Error("oops")' })],
+  ['has a handler with a mistake', counter({ onTick: 'return state' })],
 ])('a file that %s is never a pass, and hides no other result', async (_, broken) => {
   const cwd = projectWith({ 'a.check.ts': broken, 'ok/b.check.ts': PASSING, 'bad/c.check.ts': FAILING })
   for (const flag of ['', '--expected', '--vary --scenarios 2']) {
@@ -115,9 +115,9 @@ test('shards of a folder merge into the report of the whole', async () => {
 })
 
 test('exhaust searches every suite, and an error hides no other result', async () => {
-  const throwing = counter({ onTick: 'throw new Error("oops")' })
+  const mistaken = counter({ onTick: 'return state' })
   const cwd = projectWith({
-    'a.check.ts': throwing,
+    'a.check.ts': mistaken,
     'b.check.ts': PASSING,
     'c.check.ts': FAILING,
     'd.check.ts': FAILING,

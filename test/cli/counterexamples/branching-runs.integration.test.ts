@@ -51,7 +51,7 @@ export const checks = suite(tree, [finallyHolds('moved', ({ nodes }) => nodes.wa
   )
 
 test('the steps to an error name their choices', async () => {
-  const { stderr } = await quickly(`exhaust ${treeWith("if (state.at === 6) throw new Error('lost')")} --no-database`)
+  const { stderr } = await quickly(`exhaust ${treeWith('if (state.at === 6) return state')} --no-database`)
   expect(stderr).toMatch(/1 +deliver go .*\[right\]\n +2 +deliver go .*\[left\]/)
 })
 

@@ -150,7 +150,7 @@ test('a search that runs out of memory stops and names the fastest-growing part 
 })
 
 test('a model error is bad input, reported with the shortest schedule that triggers it', async () => {
-  const { code, stdout, stderr } = await exhaust('throws', 'broken.ts')
+  const { code, stdout, stderr } = await exhaust('unhandled', 'broken.ts')
   expect({ code, stdout }).toEqual({ code: 254, stdout: '' })
   expect(stderr).toContain('after these steps, the last of which is at fault:')
 })

@@ -224,6 +224,7 @@ const helpOf = async (command: string) => (await quickly(`${command} --help`)).s
 /** Extracts the distinct long options from a text. */
 const optionsIn = (text: string): string[] => [...new Set([...text.matchAll(/--[a-z][a-z-]+/g)].map(([name]) => name))]
 const COMMANDS = [
+  'run',
   'check',
   'exhaust',
   'mutate',

@@ -11,7 +11,6 @@ test('a handler that breaks a rule is reported with the rule and the steps up to
   const cases = {
     impure: /broken: b\.receive\.ping: the handler is impure: called twice with equal input, it gave two different/,
     mutatesMessage: /broken: b\.receive\.ping: the handler changed its input: .*'n'/,
-    throws: /broken: b\.receive\.ping: the handler threw: out of ideas/,
     plainState: /state\.pings: expected an Immutable Record, List, Map or Set, got a plain object/,
     unhandled: /broken: b\.receive\.ping: expected a handler, got none: messages and timers are never ignored/,
   }

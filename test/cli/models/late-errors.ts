@@ -1,5 +1,5 @@
-/** Models that violate a property in one place and throw in another. */
-import { always, suite, type ViewOf, vocabulary } from 'faultline'
+/** Models that violate a property in one place and have an error in another. */
+import { always, ModelError, suite, type ViewOf, vocabulary } from 'faultline'
 import { eventually } from 'faultline/properties'
 import { Record } from 'immutable'
 
@@ -17,7 +17,7 @@ const TURNS_MAX = 10
 function turn(state: ReturnType<typeof State>, timer: Dial['timer'], jamsAt: string) {
   if (state.turns.length === TURNS_MAX) return next(state)
   const turns = state.turns + timer[0]
-  if (turns === jamsAt) throw new Error('the dial jams')
+  if (turns === jamsAt) throw new ModelError('dial', 'the dial jams')
   return next(state.set('turns', turns), setTimer(timer))
 }
 

@@ -1,5 +1,5 @@
 /** Machines with many configurations. A bug in a large one needs thousands of runs, and lies beyond the bounded search. */
-import { always, sometimes } from 'faultline'
+import { always, ModelError, sometimes } from 'faultline'
 import { anyValue, variables } from 'faultline/machine'
 import { machineSuite } from 'faultline/properties'
 
@@ -19,8 +19,8 @@ const hashing = (name: string, configs: Record<string, Config>) =>
     init: () => ({ time: 0, hash: 0 }),
     actions: ({ steps }) => ({
       Go: forSome([0, 1, 2, 3], (choice) => ({ time, hash }) => {
-        if (steps < 0) throw new Error('negative steps')
-        if (steps === 4 && time === 4 && hash === RARE_HASH) throw new Error('rare hash')
+        if (steps < 0) throw new ModelError('Go', 'negative steps')
+        if (steps === 4 && time === 4 && hash === RARE_HASH) throw new ModelError('Go', 'rare hash')
         return time < steps && { time: time + 1, hash: (hash * 31 + choice * 7919 + 1) % 1_000_003 }
       }),
     }),

@@ -93,7 +93,7 @@ test('a secret that enters the environment after the model has loaded is masked'
       env.LATE_TOKEN = key
       throw new Error('refused ' + key)
     }`
-  const { stdout, stderr } = await project({ 'model.ts': model(head, 'login()') }).run(CHECK, 254)
+  const { stdout, stderr } = await project({ 'model.ts': model(head, 'login()') }).run(CHECK, 1)
   expect(stdout + stderr).toMatch(/refused \*{3}/)
 })
 

@@ -19,7 +19,7 @@ describe('a bug beyond the declared bounds', () => {
     ['fromSetting', 5, 1],
     ['stopsAtThird', 3, 1],
     ['stopsAtFifth', 5, 1],
-    ['throwing', 5, 254],
+    ['throwing', 5, 1],
   ])('fails %s with the lowest bound, and the printed command repeats that', async (name, timeouts, exit) => {
     const cwd = folder()
     const { code, stdout } = await check(name, '--no-database', cwd)

@@ -16,13 +16,11 @@ describe('beyond the declared bounds', () => {
     expect(oneLine(stdout)).toContain('It was found with 2 timeouts.')
   })
 
-  test('a handler that throws there is an error', async () => {
+  test('a handler that throws there fails', async () => {
     const { code, stdout, stderr } = await check(`${RETRY_WINDOW}/throwing`)
-    expect(code).toBe(254)
+    expect(code).toBe(1)
     expect(stdout + stderr).toContain('too many copies')
-    expect(oneLine(stdout)).toContain(
-      'stops with an error when the bounds of default are raised. It was found with 2 timeouts.',
-    )
+    expect(oneLine(stdout)).toContain('when the bounds of default are raised. It was found with 2 timeouts.')
   })
 
   test.each(['noRetry', 'oneCopy'])('%s: a bound of zero and a fault budget stay as they are', async (name) => {

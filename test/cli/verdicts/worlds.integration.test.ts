@@ -37,9 +37,9 @@ describe('a variant that keeps the configurations of its base', () => {
 
   test('does not pass if it throws there', async () => {
     const { code, stdout, stderr } = await check('throwing')
-    expect(code).toBe(254)
+    expect(code).toBe(1)
     expect(stdout + stderr).toContain('too many voters')
-    expect(oneLine(stdout)).toContain('stops with an error in a generated world. It was found with 4 participants.')
+    expect(oneLine(stdout)).toContain('in a generated world. It was found with 4 participants.')
   })
 
   test('passes if it is correct, and says how far the worlds went', async () => {

@@ -1,5 +1,6 @@
 /** Installs the deterministic globals in the context, and implements the guest's side of a step. */
 
+import type * as NodeUtil from 'node:util'
 import { installAwaitingBuiltIns } from './awaiting-built-ins.js'
 import { CAUGHT_GLOBAL, type Guest, type Host, IMPORT_META_GLOBAL, type NodeInstance } from './boundary.js'
 import { type BuiltInChange, redoBuiltInChanges, snapshotBuiltIns, undoBuiltInChanges } from './built-ins.js'
@@ -41,6 +42,7 @@ function installGlobals(): void {
   for (const level of ['debug', 'dir', 'dirxml', 'error', 'group', 'info', 'log', 'table', 'trace', 'warn'] as const)
     console[level] = (...values) => {
       for (const value of values) running.node.reportLogged(value, level === 'error')
+      running.node.keepLog(() => (running.host.builtin('util') as typeof NodeUtil).format(...values))
     }
   Object.defineProperty(console, 'Console', { value: createRefusingStub('console.Console'), writable: true })
   console.assert = (holds?: unknown, ...values: unknown[]) => {

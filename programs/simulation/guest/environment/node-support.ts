@@ -16,6 +16,7 @@ function createLoadingPort(node: NodePort): NodePort {
     uptime: () => 0,
     reportCaught() {},
     reportLogged() {},
+    keepLog() {},
     reportReply() {},
     randomUint32: createRandomStream('shared modules'),
     setTimer: refuse('set a timer'),

@@ -103,6 +103,8 @@ export interface NodePort {
   reportCaught(error: unknown, by: 'clause' | 'handler'): void
   /** Receives each argument of `console`, and what is written to the standard streams. */
   reportLogged(value: unknown, isErrorLevel: boolean): void
+  /** Receives each call of `console`. Its text is seldom needed. */
+  keepLog(format: () => string): void
   /** Receives the reply to a request that the program has passed to a router of its own. */
   reportReply(request: HttpRequestLine, status: number, body: string): void
 }

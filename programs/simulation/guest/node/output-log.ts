@@ -6,6 +6,7 @@ export class OutputLog {
   readonly completions: { id: number; result: WireResult }[] = []
   readonly effects: Required<WireEffect>[] = []
   readonly httpReplies: WireHttpReply[] = []
+  readonly logged: string[] = []
   methods: string[] | undefined
   uncaught: NodeOutput['uncaught']
   drawsRandom: true | undefined

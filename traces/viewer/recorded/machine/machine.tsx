@@ -34,8 +34,8 @@ export function MachineScreen({ page, frame }: { page: MachinePage; frame: PageF
     { keys: ['Home'], description: 'the start', act: goTo(0) },
     { keys: ['End'], description: 'the last step', act: goTo(last) },
   ]
-  const { property, machine, facts, why, lasso, script } = page
-  const isViolation = property !== undefined && script === undefined
+  const { property, machine, facts, why, lasso, script, isWitness } = page
+  const isViolation = property !== undefined && script === undefined && !isWitness
   return (
     <PageLayout
       frame={frame}
@@ -47,7 +47,8 @@ export function MachineScreen({ page, frame }: { page: MachinePage; frame: PageF
           <>
             {isolatedText(property.name)}{' '}
             <small>
-              ({isolatedText(property.kind)}) {script ? SCRIPT_WORDS[script].verdict : 'is violated'}
+              ({isolatedText(property.kind)}){' '}
+              {script ? SCRIPT_WORDS[script].verdict : isWitness ? 'is reached' : 'is violated'}
             </small>
           </>
         )
