@@ -23,7 +23,7 @@ import {
   coveredBudgets,
   findUnchecked,
   livenessGaps,
-  obsoleteHint,
+  searchHints,
   otherStreamsText,
   progressGapTexts,
   proofRelianceText,
@@ -102,7 +102,7 @@ export function targetExtent(outcome: TargetOutcome, context: ReportContext, sty
       ...provedScopeTexts([outcome]),
     ],
     notChecked: [gaps.join('; '), ...(advises || isVerbose() ? neverRan : []), ...endingTexts([outcome])],
-    hints: advises ? [obsoleteHint(outcome) ?? ''] : [],
+    hints: advises ? searchHints(outcome) : [],
     next:
       advises && !isStopped(outcome)
         ? withAnomaliesStep(
@@ -186,7 +186,7 @@ export function filesExtent(
       ...(advises ? ofSuites.flatMap((own) => neverRanLines(own, context, style, suites.length > 1)) : []),
       ...endingTexts(configs, outcomes),
     ],
-    hints: quiet ? [] : forEachSuite((own) => own.flatMap((each) => obsoleteHint(each) ?? []).slice(0, 1)),
+    hints: quiet ? [] : forEachSuite((own) => own.map(searchHints).find((hints) => hints.length > 0) ?? []),
     next:
       advises && finished === configs.length
         ? nextSteps(ofSuites.flat(), ofSuites.flatMap(settingsOf), context, outcomes)

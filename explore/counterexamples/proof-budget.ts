@@ -1,5 +1,5 @@
 /** What the searches for a shorter counterexample may spend. The unit is the time that it takes to find a state of a protocol. */
-import type { System } from '../../kernel/index.js'
+import type { Run, System } from '../../kernel/index.js'
 import { SHRINK_SHARES, ShrinkBudget } from '../../traces/shrink/index.js'
 import type { SearchWorkers } from '../engine/engine.js'
 
@@ -36,15 +36,25 @@ export interface ProofOptions {
   readonly searchWorkers?: SearchWorkers | undefined
 }
 
+export interface SearchResult {
+  /** Whether the search proved that no run in its scope violates the property in fewer steps. */
+  readonly isShortest: boolean
+  readonly states: number
+  /** The first shortest violating run, if the search reached one. */
+  readonly run?: Run
+  /** Set if that run needs no search of its own to be proved shortest. */
+  readonly isRunShortest?: true
+}
+
 const LEVELS_MIN = 5
 
 /**
  * Predicts whether a search will exceed `states` before it covers this length. It extrapolates the current growth
- * over only half of the remaining levels, because growth slows as operations and faults are used up.
+ * over only `part` of the remaining levels, because growth slows as operations and faults are used up.
  */
-export function willExceedLimit(levels: readonly number[], length: number, states: number): boolean {
+export function willExceedLimit(levels: readonly number[], length: number, states: number, part = 1 / 2): boolean {
   const last = levels.length - 2
   if (last < LEVELS_MIN) return false
   const rate = levels[last]! / levels[last - 1]!
-  return levels[last]! * rate ** ((length - 1 - last) / 2) > states
+  return levels[last]! * rate ** ((length - 1 - last) * part) > states
 }

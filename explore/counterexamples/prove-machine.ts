@@ -1,15 +1,19 @@
 /** Searches a machine for a shorter counterexample with its own engine, and converts the result to a run of its adapter. */
-import { ModelError, type Run, type System, systemKind } from '../../kernel/index.js'
+import { ModelError, type System, systemKind } from '../../kernel/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { machineTraceOf, runOfMachineTrace } from '../../traces/machine/index.js'
 import { coveredSteps } from '../exhaustive/explicit/conclude.js'
 import { searchOf } from '../exhaustive/sound-search.js'
-import { CALL_WORK, PROOF_STATES, type ProofOptions, SETUP_WORK, willExceedLimit } from './proof-budget.js'
+import { CALL_WORK, PROOF_STATES, type ProofOptions, type SearchResult, SETUP_WORK, willExceedLimit } from './proof-budget.js'
 
 /** This engine finds a state several times as fast as that of a protocol. */
 const STATE_WORK = 0.25
-/** The first states of any search need many calls, so their cost predicts nothing until this part of the work is spent. */
-const WARM_UP = 0.25
+/** The first states of any search need many calls, so their cost predicts nothing until this much work, or this part of it, is spent. */
+const WARM_UP = { work: 50_000, part: 0.25 }
+/** A search of costly states is given up more readily, since a wrong guess would waste seconds. */
+const GROWTH_PART = 3 / 4
+/** The most work of one search, for each state of its limit. A limit below the default counts as that. */
+const WORK_PER_STATE = 4
 
 /** `length` counts the steps of the adapter, which may need one to choose the initial state. */
 export function searchMachine(
@@ -17,10 +21,11 @@ export function searchMachine(
   length: number,
   property: AnyProperty,
   { states, budget, shouldStop, searchWorkers }: ProofOptions,
-): { readonly isShortest: boolean; readonly states: number; readonly run?: Run } {
+): SearchResult {
   const { protocol, configName, config } = system.cluster
   const depth = length - systemKind(system).setupSteps(system)
-  const workMax = Math.min(Math.max(states, PROOF_STATES), budget?.workLeft('search') ?? Infinity)
+  const workMax = Math.min(WORK_PER_STATE * Math.max(states, PROOF_STATES), budget?.workLeft('search') ?? Infinity)
+  const warmUp = Math.min(WARM_UP.work, WARM_UP.part * workMax)
   const search = searchOf(protocol, [property], {
     system: { config: configName ?? config },
     limits: { depth, states },
@@ -35,7 +40,7 @@ export function searchMachine(
     if (cut !== undefined) return undefined
     work = STATE_WORK * set.size + CALL_WORK * search.report().handlerCalls
     if (willExceedLimit(levels, depth, states)) return 'too many states'
-    const isHopeless = work > WARM_UP * workMax && willExceedLimit(levels, depth, (set.size * workMax) / work)
+    const isHopeless = work > warmUp && willExceedLimit(levels, depth, (set.size * workMax) / work, GROWTH_PART)
     if (work <= workMax && !isHopeless) return undefined
     work = workMax
     return 'too much work'
@@ -49,7 +54,7 @@ export function searchMachine(
     const { run, stuckAt } = runOfMachineTrace(trace, system)
     // A step of the engine may have more outcomes than the adapter can list.
     if (stuckAt !== undefined) return { isShortest: false, states: report.distinct }
-    return { isShortest: isCovered && run.length >= length, states: report.distinct, run }
+    return { isShortest: isCovered && run.length >= length, states: report.distinct, run, isRunShortest: true }
   } catch (error) {
     // A model error on another path does not invalidate this counterexample.
     if (!(error instanceof ModelError)) throw error

@@ -109,7 +109,7 @@ function boundHint(outcome: TargetOutcome): string | undefined {
 /**
  * Suggests declaring messages `obsolete` if many of their deliveries had no effect, since a search can then skip them.
  */
-export function obsoleteHint({ scopes }: TargetOutcome): string | undefined {
+function obsoleteHint({ scopes }: TargetOutcome): string | undefined {
   if (scopes?.idle === undefined) return undefined
   const { role, type, idle, deliveries } = scopes.idle
   const percent = Math.round((100 * idle) / deliveries)
