@@ -141,21 +141,21 @@ export async function assertWorld(outcome: TargetOutcome, settings: SuiteSetting
   failAtProperty(target, [...counterexamples.keys()][0], ['', ...lines, ''].join('\n'))
 }
 
-async function diagramOf(
-  { assumptionAdvice, target, properties, counterexamples, advice }: TargetOutcome,
-  name: string,
-  { verbose }: SuiteSettings,
-): Promise<string> {
+async function diagramOf(outcome: TargetOutcome, name: string, { verbose }: SuiteSettings): Promise<string> {
+  const { target, counterexamples, advice, blame } = outcome
   const trace = counterexamples.get(name)!
   // An empty line, a command and a remark on it follow, and after the failure of a world, three lines about that.
   const reservedLines = target.isWorld ? 6 : 3
   const rendering = { ...PLAIN_RENDERING, summary: verbose ? undefined : { ...SUMMARY, reservedLines } }
   const code = await codeOf(target, trace)
-  return renderTrace(
+  const diagram = renderTrace(
     { ...trace, code },
     rendering,
-    counterexampleNotes({ target, properties, assumptionAdvice }, trace, advice?.get(name), verbose === true),
+    counterexampleNotes(outcome, trace, advice?.get(name), verbose === true),
   )
+  // Without a folder for traces, the other run has no file to replay.
+  const other = blame?.property === name && blame.alsoFails?.trace === undefined ? blame.otherTrace : undefined
+  return other === undefined ? diagram : `${diagram}\n${renderTrace(other, rendering)}`
 }
 
 /** Source lines come from evaluating an instrumented copy of the model's file. A test file cannot be evaluated again. */

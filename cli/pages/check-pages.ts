@@ -5,12 +5,13 @@ import { uncheckedAdvice } from '../../explore/analyses/advice/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { editOfTrace, findDurableHint } from '../../runner/causes/index.js'
 import type { CheckRun, TargetOutcome } from '../../runner/check/index.js'
+import { blameNotes } from '../../runner/check/index.js'
 import { counterexampleNotes } from '../../runner/counterexamples/index.js'
 import type { ExhaustOutcome } from '../../runner/exhaust/index.js'
 import { configName } from '../../runner/loading/index.js'
 import { outputNamer, relativeTo, traceName, writeText } from '../../runner/platform/index.js'
 import type { Trace } from '../../traces/index.js'
-import { codeNotes } from '../../traces/render/index.js'
+import { codeNotes, noteTitle } from '../../traces/render/index.js'
 import { type DrawnProperties, runsToDraw, unexpectedRuns } from '../text/counterexample-text.js'
 import { exemptionsOf } from '../text/exemptions.js'
 import { scriptRuns } from '../text/script-text.js'
@@ -128,7 +129,8 @@ async function counterexamplePage(
   const parts = once(() => pagePartsWithoutAlternatives(relocated, property, source, content, hasModel))
   const model = { suite: target.suite, file: target.reference.file, key: target.reference.suite }
   const sources = once(async () => (content.isOverview ? undefined : (await sourcesWithCode(relocated, model)).sources))
-  const loader = main?.loader ?? { parts, sources, hasSource: content.flags.hasSource ?? true }
+  const remarks = blameNotes(source, name).map((note) => `${noteTitle(note)}: ${note.text}`)
+  const loader = main?.loader ?? { parts, sources, remarks, hasSource: content.flags.hasSource ?? true }
   if (main !== undefined) main.loader = loader
   return tracePage(relocated, loader, content.overview)
 }
@@ -160,6 +162,7 @@ export async function singlePage(
   const name = nameIn(culprit)
   const hasMore =
     run.outcomes.length > 1 ||
+    culprit.tolerance !== undefined ||
     exemptionsOf(culprit.target.suite, [culprit]).length > 0 ||
     culprit.properties.some((each) => each.name !== name && each.verdict !== 'valid')
   const index = hasMore ? await selfContainedIndex(folder, run, content) : undefined

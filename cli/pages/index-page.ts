@@ -12,6 +12,8 @@ import {
   isTargetSkipped,
   strongestPassed,
   type TargetOutcome,
+  type ToleranceTable,
+  toleranceTables,
 } from '../../runner/check/index.js'
 import {
   budgetsText,
@@ -223,6 +225,7 @@ function section(
     ...[reliance ?? '', assumes && `Assumes ${assumes}.`, ...provedScopeTexts(configs)].map(
       (text) => text && `<p class="soft">${isolatedHtml(text)}</p>`,
     ),
+    ...own.flatMap(toleranceTables).map(toleranceHtml),
     ...uncheckedHtml(configs, context),
     propertyGroupHtml(
       'Planted bugs',
@@ -234,6 +237,12 @@ function section(
     '</section>',
   ].join('\n')
 }
+
+const toleranceHtml = ({ title, rows, notes }: ToleranceTable): string =>
+  propertyGroupHtml(
+    isolatedHtml(title),
+    rows.map(([faults, result]) => row(isolatedHtml(faults), `<p>${isolatedHtml(result)}</p>`)),
+  ) + (rows.length === 0 ? [`${title}.`] : notes).map((text) => `<p class="soft">${isolatedHtml(text)}</p>`).join('')
 
 const uncheckedHtml = (configs: readonly TargetOutcome[], context: CheckContext): string[] =>
   [

@@ -12,6 +12,8 @@ import type { PageParts } from './trace-report.js'
 export interface PageLoader {
   /** False with `--no-source`. */
   readonly hasSource: boolean
+  /** Sentences that follow the explanation on the page of a machine, which has no notes. */
+  readonly remarks?: readonly string[]
   parts(): Promise<PageParts>
   sources(): Promise<ReportSources | undefined>
 }
@@ -20,7 +22,7 @@ export async function tracePage(trace: Trace, load: PageLoader, overview?: Overv
   const { hasSource } = load
   if (trace.machine) {
     const sources = hasSource ? await load.sources() : undefined
-    return machineTracePage(machineTraceOf(shownTrace(trace, hasSource)), sources, overview)
+    return machineTracePage(machineTraceOf(shownTrace(trace, hasSource)), sources, overview, load.remarks)
   }
   const { report, model } = await load.parts()
   const missing = hasSource
@@ -29,11 +31,16 @@ export async function tracePage(trace: Trace, load: PageLoader, overview?: Overv
   return reportPage({ ...report, missing }, model, pageExports(shownTrace(trace, hasSource), report.notes), overview)
 }
 
-function machineTracePage(trace: MachineTraceFile, sources: ReportSources | undefined, overview?: Overview): string {
+function machineTracePage(
+  trace: MachineTraceFile,
+  sources: ReportSources | undefined,
+  overview?: Overview,
+  remarks: readonly string[] = [],
+): string {
   const { machine, property } = trace
   const page = machinePageOf(trace)
   const subject = trace.origin?.by === 'run' ? 'A run' : (property.title ?? property.name)
-  return recordedPage(`${subject} · ${machine}`, page, sources, overview)
+  return recordedPage(`${subject} · ${machine}`, { ...page, why: [...page.why, ...remarks] }, sources, overview)
 }
 
 /** The page of another tool's trace, which has no property or explanation. `file` is its name. */

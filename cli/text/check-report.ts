@@ -32,6 +32,7 @@ import { type Section, sectionLines } from './section-text.js'
 import { isSoleFailure, soleFailureText } from './sole-failure.js'
 import type { Style } from './style.js'
 import { closingText } from './summary-text.js'
+import { toleranceText } from './tolerance-text.js'
 import { warningsText } from './warnings-text.js'
 import { failedWorldLines, failedWorldsSection } from './worlds-text.js'
 import { fitToWidth, linesText } from './wrap.js'
@@ -40,6 +41,7 @@ export class CheckReport {
   /** The targets that get one line each. */
   readonly #listed: ReadonlySet<Target>
   readonly counterexamples: CounterexampleStream
+  #hasFinishedCounterexamples = false
 
   constructor(
     readonly plan: Pick<CheckPlan, 'groups' | 'isOverview'>,
@@ -60,10 +62,17 @@ export class CheckReport {
     })
   }
 
+  /** Returns the counterexamples that were not reported early. Only the first call returns any. */
+  finishCounterexamples(outcomes: readonly TargetOutcome[], files = this.context.files): string {
+    const text = this.#hasFinishedCounterexamples ? '' : this.counterexamples.end(outcomes, files)
+    this.#hasFinishedCounterexamples = true
+    return text
+  }
+
   /** Returns everything that follows the text which `counterexamples` has returned so far. */
   end(outcomes: readonly TargetOutcome[], summary: RunSummary, trials: FaultTrials & WithUnreached = {}): string {
     const context = { ...this.context, ...trials }
-    const remaining = this.counterexamples.end(outcomes, context.files)
+    const remaining = this.finishCounterexamples(outcomes) + this.counterexamples.blameText(outcomes)
     const scripts = this.counterexamples.scriptsText(outcomes)
     const [diagram, ...others] = this.counterexamples.diagrams
     const failures = summary.targets.filter(({ status }) => status === 'failed').length
@@ -72,6 +81,7 @@ export class CheckReport {
     const hasMore =
       others.length > 0 ||
       scripts !== '' ||
+      outcomes.some(({ tolerance }) => tolerance !== undefined) ||
       outcomes.some((each) => isGuidedNotable(each, context) || each.error !== undefined) ||
       outcomes.some((each) => isOtherWorld(each) || uncountedFailuresOf(each).length > 0)
     if (!hasMore && isSoleFailure(outcomes, summary, diagram?.drawn))
@@ -99,6 +109,7 @@ export class CheckReport {
       failedWorldsSection(worldAdvice, context, style),
       ...results.map((text) => fitToWidth(text, style)),
       ...failedWorlds.map((outcome) => linesText(failedWorldLines(outcome, style))),
+      toleranceText(outcomes, style),
       warningsText(outcomes, style),
       linesText(extent === undefined ? [] : extentLines(extent, style)),
       closingText(summary, style, expectedFlagNotes(summary)) + linesText(bailedLemmaLines(outcomes, summary, context)),

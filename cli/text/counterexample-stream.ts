@@ -28,6 +28,8 @@ interface StreamOptions {
   readonly bails: boolean
 }
 
+const moreHeading = (target: Target): string => `More in ${target.name} (${configName(target)}):\n`
+
 export class CounterexampleStream {
   /** The property for which each target's diagram is reserved. */
   readonly #reserved = new Map<Target, string | undefined>()
@@ -69,13 +71,26 @@ export class CounterexampleStream {
     if (text === '' || target === this.#current) return text
     const gap = this.#current === undefined ? '' : '\n'
     this.#current = target
-    const heading = hadDrawn ? `More in ${target.name} (${configName(target)}):\n` : this.options.headingOf(target)
+    const heading = hadDrawn ? moreHeading(target) : this.options.headingOf(target)
     return gap + heading + text
   }
 
   /** Returns the remaining counterexamples. */
   end(outcomes: readonly TargetOutcome[], files: CheckContext['files']): string {
     return outcomes.map((outcome) => this.next(outcome, files.get(outcome), true)).join('')
+  }
+
+  /** Returns what the searches after the check have found out about the drawn counterexamples. */
+  blameText(outcomes: readonly TargetOutcome[]): string {
+    return outcomes
+      .map((outcome) => {
+        const { target } = outcome
+        const text = this.#printers.get(target)?.blame(outcome) ?? ''
+        if (text === '' || target === this.#current) return text
+        this.#current = target
+        return `\n${moreHeading(target)}${text}`
+      })
+      .join('')
   }
 
   /** The printers that have drawn a diagram. */

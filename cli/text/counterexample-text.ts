@@ -3,16 +3,17 @@
 import { isFiniteViolation } from '../../explore/analyses/causes/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import { isQuiescenceProperty, isScript } from '../../kernel/base/property-kinds/index.js'
+import { blameNotes, type WithBlame } from '../../runner/check/index.js'
 import { type AdvisedOutcome, counterexampleNotes } from '../../runner/counterexamples/index.js'
 import { expected, type Target } from '../../runner/loading/index.js'
 import { faultlineCommand, isVerbose } from '../../runner/platform/index.js'
 import { findTitle, renderTrace, type Trace } from '../../traces/index.js'
-import { count, escapeInvisible, LINES_AFTER_DIAGRAM_MAX } from '../../traces/render/index.js'
+import { count, escapeInvisible, LINES_AFTER_DIAGRAM_MAX, noteTitle } from '../../traces/render/index.js'
 import { OPEN_LEMMA_LINES } from './open-lemmas.js'
 import { lineCount } from './sole-failure.js'
 import type { Style } from './style.js'
 import { withSystemFix } from './system-fix.js'
-import { fitToWidth } from './wrap.js'
+import { fitToWidth, linesText } from './wrap.js'
 
 /** The result of checking or searching one target. */
 export interface TargetFindings extends AdvisedOutcome {
@@ -231,6 +232,19 @@ export class CounterexamplePrinter {
     const text = fitToWidth(lines.join(''), this.style)
     this.#linesAfterDiagram += lineCount(text)
     return diagram + text
+  }
+
+  /** Returns the change that is at fault for the drawn run, or the other run that fails. With `--verbose`, that is drawn too. */
+  blame(found: TargetFindings & WithBlame): string {
+    const notes = this.#drawn === undefined ? [] : blameNotes(found, this.#drawn)
+    const lines = notes.flatMap((note) => [
+      `${noteTitle(note)}: ${note.text}`,
+      ...(note.command === undefined ? [] : [`to see that run: ${note.command}`]),
+    ])
+    const text = fitToWidth(linesText(lines.map(escapeInvisible)), this.style)
+    this.#linesAfterDiagram += lineCount(text)
+    const other = text !== '' && isVerbose() ? found.blame?.otherTrace : undefined
+    return other === undefined ? text : `${text}\n${renderTrace(other, this.style.render)}`
   }
 
   #reservedLines({ target, properties, counterexamples }: TargetFindings): number {

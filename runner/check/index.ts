@@ -1,6 +1,8 @@
 /** `check`: its plan, its phases and its result. */
 
 export { allowsWorlds } from './beyond/policy.js'
+export type { WithBlame } from './blame/result.js'
+export { blameNotes } from './blame/wording.js'
 export { detailsForDiagram, type ViolationsSoFar } from './early-violations.js'
 export { breaksContract, hasUnexpectedViolation } from './goal.js'
 export { checkJson } from './json.js'
@@ -15,6 +17,7 @@ export { type CheckObserver, type CheckRun, runCheck } from './run.js'
 export { BAIL, isSkipped, isSkippedByBail, isTargetSkipped, isUnstarted } from './skipped.js'
 export { checkAssumptions, checkEvidence, summariseCheck } from './summary.js'
 export { isCaught, noWork, savedFailureFile, type TargetOutcome, uncountedFailuresOf } from './target-outcome.js'
+export { type ToleranceTable, toleranceTables } from './tolerance/wording.js'
 export { violatingProperty, type Witnesses } from './witnesses.js'
 export { commandWithoutBail, recheckCommand } from './wording/commands.js'
 export { runWorlds } from './worlds/alone.js'

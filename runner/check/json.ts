@@ -13,6 +13,7 @@ import { currentEnvironment } from '../platform/environment.js'
 import { relativeTo } from '../platform/file-names.js'
 import { constantText, contractFirst, isHarmlessBug, type RunSummary } from '../summary/index.js'
 import { progressGapJson } from '../summary/progress-gap.js'
+import { blameJson } from './blame/wording.js'
 import { breaksContract, endsSuite } from './goal.js'
 import { isCutByViolation, isLevelCutShort, isTargetProved } from './proof.js'
 import { type CheckContext, plannedRuns } from './report-context.js'
@@ -139,11 +140,13 @@ function targetJson(outcome: TargetOutcome, context: CheckContext): TargetOutput
         ...(because === undefined ? {} : { because }),
         ...(found === undefined ? {} : { counterexample: found }),
         ...adviceJson(outcome, property.name),
+        ...blameJson(outcome, property.name),
       }
     }),
     ...unexercisedJson(outcome),
     ...(outcome.change && { change: outcome.change }),
     ...(outcome.changeEffect && { changeEffect: outcome.changeEffect }),
+    ...(outcome.tolerance && { tolerance: outcome.tolerance }),
     ...searchJson(outcome, context),
     ...(outcome.guided && { guided: outcome.guided }),
     ...(strongest === undefined ? {} : { [STRONGEST_LEVEL_FIELDS[strongest.lattice]]: strongest.levels }),

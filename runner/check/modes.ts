@@ -102,6 +102,10 @@ export const CHECK_MODES = defineModes({
     },
 
     watch: { in: ['default', 'vary', 'against', 'show', 'path'], refusedIn: { shard: 'a shard runs once' } },
+    tolerance: {
+      in: ['default'],
+      refusedIn: { shard: 'its rows are not divided into shards', vary: true, against: true, show: true, path: true },
+    },
     expected: { in: ['default', 'shard', 'vary', 'path'] },
     vary: { in: ['vary', 'shard'] },
     scenarios: { in: ['vary', 'shard'], refusedIn: { default: true, path: true } },

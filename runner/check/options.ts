@@ -117,6 +117,8 @@ export const CHECK_OPTIONS = {
     watch: flagOnly(boolean, 'check again whenever the model or an import changes', {
       conflicts: { json: '--json prints one object, and --watch prints many' },
     }),
+    /** Also check each kind of fault once and twice, or find the faults and timers that trigger a violation. No verdict changes. */
+    tolerance: option(boolean, 'add a table of the faults that the design survives, or that trigger its failure'),
     expected: flagOnly(boolean, 'exit with 0 if every verdict is the one that the suite expects'),
     /**
      * Check generated scenarios (configuration, workload and fault budgets) instead of the named configurations, with 200

@@ -16,7 +16,9 @@ import type { Assumption } from '../summary/assumption.js'
 import type { OnlyLemmas } from '../summary/lemma-result.js'
 import type { ProgressGap } from '../summary/progress-gap.js'
 import type { ProofLimits } from '../summary/proof-limits.js'
+import type { BlameOutput } from './blame/result.js'
 import type { GuidedOrigin, GuidedOutput } from './guided/result.js'
+import type { ToleranceOutput } from './tolerance/result.js'
 import type { VariedOutput } from './vary/result.js'
 
 /** The result of `check`, and the output of `faultline check --json`. */
@@ -105,6 +107,8 @@ export interface TargetOutput {
   readonly change?: ChangeOutput
   /** For a variant or an edited copy without an unexpected violation: whether its change took effect. */
   readonly changeEffect?: ChangeEffect
+  /** Only with `tolerance`: the results under other faults, or the triggers of a violation. */
+  readonly tolerance?: ToleranceOutput
   /** An error that occurred after a violation had been found. Properties that it left open are `unknown`. */
   readonly error?: string
   /** The bounded safety search that follows the runs. */
@@ -211,6 +215,8 @@ export interface PropertyOutput extends CheckedProperty {
   readonly because?: string
   /** The result of rechecking the remedies of a violated property. */
   readonly advice?: RemedyAdvice
+  /** For the first unexpected violation of a suite: the change that is at fault, or another run that fails. */
+  readonly blame?: BlameOutput
   /** The assumptions that rule out its counterexample, and with which a short check found no other. */
   readonly assumptionAdvice?: readonly AssumptionAdvice[]
   readonly counterexample?: CounterexampleOutput

@@ -1,17 +1,18 @@
 /**
  * The implementation of `check` that the command line, the library and the Vitest adapter share. It plans the check,
- * has the targets checked, adds what is only reported (the effects of a change, and unreached constants), and
- * saves the traces. It prints no report: each caller follows the check through a `CheckObserver`, and presents the
+ * has the targets checked, adds what is only reported (the effects of a change, unreached constants, the change at
+ * fault and the table of faults), and saves the traces. It prints no report: each caller follows the check through a `CheckObserver`, and presents the
  * result itself.
  */
 
 import { EffectWatch } from '../change/index.js'
 import { withUnreachedConstants } from '../constants/index.js'
-import { traceSaver } from '../counterexamples/save-traces.js'
+import { otherRunSaver, traceSaver } from '../counterexamples/save-traces.js'
 import type { RunProgress } from '../options/types.js'
 import type { RunSummary } from '../summary/index.js'
 import type { WorkerPool } from '../workers/pool.js'
 import { withinLimit } from '../workers/within-limit.js'
+import { addBlame, type BlameRequest } from './blame/add-blame.js'
 import { withChanges, withEffects } from './changes.js'
 import { checkTargets } from './check-targets.js'
 import type { DetailSelector, ViolationsSoFar } from './early-violations.js'
@@ -36,6 +37,10 @@ export interface CheckObserver {
   readonly selectDetails?: DetailSelector
   /** Whether the report says what a changed model gained and cost. Default: true. */
   readonly showsChanges?: boolean
+  /** Whether it says which change is at fault for a failure. Default: true. */
+  readonly showsBlame?: boolean
+  /** Called once every counterexample is known, before the searches that only explain them. Returns those that it has drawn. */
+  readonly onChecked?: (outcomes: readonly TargetOutcome[], files: CheckContext['files']) => BlameRequest['drawn']
 }
 
 export interface CheckRun {
@@ -60,8 +65,10 @@ export function runCheck(
   words: readonly string[],
   flags: CheckFlags,
   pool: WorkerPool,
-  { onPlan, onProgress = () => {}, onViolations, selectDetails = adviceOnly, showsChanges = true }: CheckObserver = {},
+  observer: CheckObserver = {},
 ): Promise<CheckRun> {
+  const { onPlan, onProgress = () => {}, onViolations, onChecked, selectDetails = adviceOnly } = observer
+  const { showsChanges = true, showsBlame = true } = observer
   const makePlan = () => checkPlan(words, flags)
   return withinLimit(pool, words, flags, makePlan, async (plan, stop) => {
     const files = new Map<TargetOutcome, ReadonlyMap<string, string>>()
@@ -75,11 +82,20 @@ export function runCheck(
     const checked = await checkTargets(pool, plan, stop, onProgress, details, onEarly)
     effects.end()
     const declared = await withUnreachedConstants({ pool, stop }, plan, withEffects(effects, plan, checked))
-    const outcomes = withoutUnrequired(showsChanges ? await withChanges(pool, plan, declared, stop) : declared)
+    let outcomes = withoutUnrequired(showsChanges ? await withChanges(pool, plan, declared, stop) : declared)
     for (const outcome of outcomes) files.set(outcome, save(outcome))
     // A failure that does not count is kept out of the database of saved failures, whose replay would count.
     const saveUncounted = traceSaver({ ...flags, isOverview: false, database: false })
     for (const advice of outcomes.flatMap(uncountedFailuresOf)) files.set(advice, saveUncounted(advice))
+    const drawn = onChecked?.(outcomes, files)
+    // `path` means exactly one run, and no search.
+    if (showsBlame && flags.path === undefined) {
+      const request = { faults: flags.faults, states: flags.states, drawn, save: otherRunSaver(flags) }
+      outcomes = await addBlame({ pool, stop }, outcomes, request)
+    }
+    if (flags.tolerance)
+      outcomes = await (await import('./tolerance/run.js')).addTolerance({ pool, stop }, outcomes, flags, context)
+    for (const outcome of outcomes) files.set(outcome, save(outcome))
     const hasBailed = outcomes.some(({ properties }) => properties.some(isSkippedByBail))
     const witnesses: Witnesses =
       flags.report === undefined || hasBailed ? new Map() : await witnessesOf(pool, plan, outcomes, stop)

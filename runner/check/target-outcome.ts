@@ -21,10 +21,12 @@ import { assertionExpectation, violatedFailureProperties } from '../counterexamp
 import { settleExpectation } from '../counterexamples/inherited.js'
 import { expected, expectedViolationReason, type Target } from '../loading/targets.js'
 import { areAsExpected } from '../summary/index.js'
+import type { WithBlame } from './blame/result.js'
 import { withDoubtsOfWorkload, withWorkloadOrigin } from './mixed-workload.js'
 import type { CheckedProperty, SavedFailure } from './result.js'
 import { noEvidence, type RunTotals, type TargetEvidence } from './target-evidence.js'
 import { NO_NOTES, type TargetNotes } from './target-notes.js'
+import type { ToleranceOutput } from './tolerance/result.js'
 
 /** What `concludeTarget` derives from a ledger. */
 export interface TargetVerdicts {
@@ -93,7 +95,8 @@ export interface WorldsOutcome extends WorldExtent {
 }
 
 /** Everything that a report needs. The fields declared here, like the advice, are added after the phases have ended. */
-export interface TargetOutcome extends TargetAssessment, TargetNotes, AdvisedOutcome {
+export interface TargetOutcome extends TargetAssessment, TargetNotes, AdvisedOutcome, WithBlame {
+  readonly tolerance?: ToleranceOutput
   readonly change?: ChangeOutput
   readonly changeEffect?: ChangeEffect
   /** The smaller scopes in which a step differed from the base's. Absent unless all were compared. */

@@ -81,6 +81,22 @@ export function traceSaver(
   }
 }
 
+/**
+ * Returns a function that writes a second counterexample of a property. It stays out of the database, whose next replay would shrink
+ * it, and so might turn it into the first.
+ */
+export function otherRunSaver({ out, defaultOut }: Pick<SaveOptions, 'out' | 'defaultOut'>) {
+  const [folder, free] = [out ?? defaultOut, outputNamer('trace')]
+  return (target: Outcome['target'], trace: Trace): string | undefined => {
+    rememberSecretsInTrace(trace)
+    if (folder === undefined) return undefined
+    const name = `${traceName(target.name, configName(target), trace.property.name)}.also`
+    const path = unlessUnwritable(() => writeTrace(join(folder, free(folder, name)), trace), out)
+    if (path !== undefined && holdsSecret(trace)) warnAboutSecretIn(path)
+    return path
+  }
+}
+
 /** A folder that the user did not name must not cost the counterexample. */
 function unlessUnwritable(write: () => string | undefined, out: string | undefined): string | undefined {
   try {

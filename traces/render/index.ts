@@ -1,5 +1,5 @@
 /** Renders traces for the terminal. */
-export type { Note } from '../notes.js'
+export { type Note, noteTitle } from '../notes.js'
 export { CanvasLine } from './canvas.js'
 export { LINES_AFTER_DIAGRAM_MAX } from './frame.js'
 export { allOvertakes } from './ingredients.js'

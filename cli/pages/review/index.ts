@@ -2,7 +2,14 @@
  * `check --markdown`: one page for a design review. For each suite it has the change, the verdicts with their scope, what they
  * assume, and the counterexamples. It has no timings, so that the page of an unchanged design stays the same.
  */
-import { type CheckContext, type CheckRun, isTargetSkipped, type TargetOutcome } from '../../../runner/check/index.js'
+import {
+  type CheckContext,
+  type CheckRun,
+  isTargetSkipped,
+  type TargetOutcome,
+  type ToleranceTable,
+  toleranceTables,
+} from '../../../runner/check/index.js'
 import { warningLines } from '../../../runner/check/wording/index.js'
 import { brokenFiles, configName } from '../../../runner/loading/index.js'
 import { sealReview } from '../../../runner/options/index.js'
@@ -61,11 +68,21 @@ async function designBlocks(all: readonly TargetOutcome[], context: CheckContext
         exemptionsOf(suite, configs).map(({ title, status, reason }) => [title, status, reason]),
       ),
     ]),
+    ...titled(3, 'Faults', own.flatMap(toleranceTables).flatMap(toleranceBlocks)),
     ...titled(3, 'Warnings', [bullets(warningLines(own, false).map((line) => line.replace(/^warning: /, '')))]),
     ...titled(3, 'Planted bugs', [textTable(['bug', 'result', 'property', 'configuration'], bugs.map(bugRow))]),
     ...titled(3, 'Counterexamples', counterexampleBlocks(own, context, hasSource)),
   ]
 }
+
+const toleranceBlocks = ({ title, rows, notes }: ToleranceTable): string[] => [
+  plainText(`${title}${rows.length === 0 ? '.' : ':'}`),
+  textTable(
+    ['faults', 'result'],
+    rows.map((row) => [...row]),
+  ),
+  ...notes.map(plainText),
+]
 
 function bugRow(outcome: TargetOutcome): string[] {
   const { target, asExpected } = outcome

@@ -45,7 +45,7 @@ export interface Alteration {
 export interface FailureOptions {
   readonly protocol: AnyProtocol
   /** As it was checked, before shrinking reduced it. */
-  readonly setting: SystemOptions
+  readonly setting: SystemOptions & { readonly config: string | object }
   readonly trace: Trace
   /** Returns the model to search and its property. They are derived from the protocol if the failure is an assertion. */
   readonly judged: (protocol: AnyProtocol) => { readonly protocol: AnyProtocol; readonly property: AnyProperty }
@@ -122,9 +122,7 @@ export class Failure {
   confirm(trace: Trace): Trace | undefined {
     const { protocol, setting } = this.options
     const { cluster } = this.system
-    return unlessBroken(() =>
-      this.#follow(trace, protocol, () => setting.config ?? cluster.config, cluster.budgets)?.(),
-    )
+    return unlessBroken(() => this.#follow(trace, protocol, () => setting.config, cluster.budgets)?.())
   }
 
   /** Follows the trace with its own workload. If the property is violated, the result records that run. */

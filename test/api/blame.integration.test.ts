@@ -1,0 +1,103 @@
+/** The change at fault, and the other run that fails, through the library. */
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
+import { expect, onTestFinished, test } from 'vitest'
+import { check } from '../../api/index.js'
+import { assert, suite } from '../../index.js'
+import { eventually, type Suite } from '../../properties/index.js'
+import { blameNotes } from '../../runner/check/index.js'
+import { parseTraceOfAny, replayTrace, systemOf } from '../../traces/index.js'
+import { chargesOf, chargesOnce, type TillView, till, tillVocabulary, tillWith } from './till.js'
+
+const { variant, next, send, complete } = tillVocabulary
+
+const blameOf = async (checked: Suite, options: object = {}) => {
+  const { targets } = await check(checked, { quick: true, database: false, ...options })
+  expect(targets[0]!.verdict).toBe('invalid')
+  return targets[0]!.properties.find(({ blame }) => blame !== undefined)?.blame
+}
+
+type TillState = TillView['nodes']['till'][number]
+const chargesAgain = (state: TillState) => next(state.merge({ seen: true, charges: state.charges + 1 }))
+
+test('a second bug is shown by a saved run of the unchanged design', async () => {
+  const out = mkdtempSync(join(tmpdir(), 'blame-'))
+  onTestFinished(() => rmSync(out, { recursive: true }))
+  const twoBugs = variant(till, 'two-bugs', { till: { durable: ['charges'], receive: { charge: chargesAgain } } })
+  const blame = await blameOf(suite(twoBugs, [chargesOnce]), { out })
+  expect(blame).toMatchObject({ repairs: [], alsoFails: { change: { type: 'undo', entry: 'till.receive.charge' } } })
+  const { takes, trace: file } = blame!.alsoFails!
+  expect(takes).toContain('crash')
+  const trace = parseTraceOfAny(readFileSync(file!, 'utf8'), file!)
+  expect(replayTrace(trace, systemOf(trace, twoBugs)).length).toBe(blame!.alsoFails!.length)
+})
+
+test('a harmless change that triggers the bug is not blamed, and gives no second run', async () => {
+  const doubled = variant(till, 'doubled', {
+    shop: {
+      invoke: {
+        pay: (state, { id }) =>
+          next(state, send('till', { type: 'charge' }), send('till', { type: 'charge' }), complete(id)),
+      },
+    },
+    till: { receive: { charge: chargesAgain } },
+  })
+  expect(await blameOf(suite(doubled, [chargesOnce]))).toEqual({
+    repairs: [expect.objectContaining({ change: { type: 'undo', entry: 'till.receive.charge' }, proved: true })],
+  })
+})
+
+test('a violation that only the undoing creates is not reported', async () => {
+  // The count takes the place of `seen`, so the original handler is wrong with these durable fields.
+  const counting = variant(till, 'counting', {
+    till: {
+      durable: ['charges'],
+      receive: {
+        charge: (state) => next(state.charges > 0 ? state : state.set('charges', state.hasRestarted ? 2 : 1)),
+      },
+    },
+  })
+  expect(await blameOf(suite(counting, [chargesOnce]))).toBeUndefined()
+})
+
+test('a design without a base has its settings changed', async () => {
+  const unchecked = { checksSeen: false }
+  const change = { type: 'setting', field: 'checksSeen', value: true }
+  expect(await blameOf(suite(tillWith(['seen', 'charges'], unchecked), [chargesOnce]))).toMatchObject({
+    repairs: [{ change, proved: true }],
+  })
+  expect(await blameOf(suite(tillWith(['charges'], unchecked), [chargesOnce]))).toMatchObject({
+    repairs: [],
+    alsoFails: { change },
+  })
+})
+
+test('a search that does not finish is no proof, and is not called enough', async () => {
+  const oneBug = variant(till, 'one-bug', { till: { receive: { charge: chargesAgain } } })
+  const blame = await blameOf(suite(oneBug, [chargesOnce]), { states: 5 })
+  expect(blame).toMatchObject({ repairs: [{ proved: false }] })
+  const notes = blameNotes({ target: { config: 'usual' }, blame: { ...blame!, property: 'p' } }, 'p')
+  expect(notes.map(({ text }) => text)).toEqual([
+    'after undoing your change to till.receive.charge, a short search finds no such violation.',
+  ])
+})
+
+test('a failed assertion and a violation of liveness have their changes at fault too', async () => {
+  const repairs = [{ change: { type: 'undo', entry: 'till.receive.charge' }, proved: true }]
+  const asserting = variant(till, 'asserting', {
+    till: {
+      receive: {
+        charge(state) {
+          assert(!state.seen, 'one request')
+          return chargesAgain(state)
+        },
+      },
+    },
+  })
+  expect(await blameOf(suite(asserting, [chargesOnce]))).toMatchObject({ repairs })
+  const calm = tillWith(['seen', 'charges'], { faults: {} })
+  const deaf = variant(calm, 'deaf', { till: { receive: { charge: (state) => next(state.set('seen', true)) } } })
+  const charges = eventually<TillView>('charges', (view) => chargesOf(view) > 0)
+  expect(await blameOf(suite(deaf, [charges]))).toMatchObject({ repairs })
+})
