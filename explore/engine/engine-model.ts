@@ -2,9 +2,12 @@
 
 /**
  * One read of a row: either a bit field (word, shift, mask), or a projection (word, `PROJECTION` or change id,
- * `NO_NUMBER`).
+ * `NO_NUMBER`), or a read of a machine's spread value, as `wasm/trees.ts` describes it.
  */
-export type Read = readonly [word: number, look: number, mask: number]
+export type Read = readonly [word: number, look: number, mask: number, masks?: readonly number[]]
+
+/** What takes the place of the mask in a read of a spread value. Must match `wasm/trees.ts`. */
+export const SPREAD_READ = { bits: 0xfffffffe, count: 0xfffffffd, exceeds: 0xfffffffc, novelty: 0xfffffffb } as const
 
 export interface RowAnswer {
   readonly answer: number

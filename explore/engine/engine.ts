@@ -31,6 +31,7 @@ export const TRAIT = {
   narrow: 32,
   unsent: 64,
   ages: 128,
+  sparse: 256,
 } as const
 
 /**
@@ -206,6 +207,7 @@ export class Engine {
         const { answer, read } = this.#functions[a]!()
         const record = [answer, read.length]
         for (const one of read) record.push(4 * one[0], one[1], one[2])
+        for (const one of read) if (one[3] !== undefined) record.push(...one[3])
         return this.write(record)
       }
     }
@@ -367,6 +369,11 @@ export class Engine {
   /** Reads the word at a byte address. */
   at(address: number): number {
     return this.#words[address / 4]!
+  }
+
+  /** Changes what `write` has copied. */
+  overwrite(address: number, numbers: readonly number[]): void {
+    this.#words.set(numbers, address / 4)
   }
 
   /** Copies numbers into the engine's memory and returns their address. */

@@ -3,12 +3,16 @@ import { ModelError } from '../../kernel/index.js'
 import type { MachineState, MachineSystem } from '../../kernel/machine/index.js'
 import {
   type AnswerWithReads,
+  type Branching,
   impurityError,
   NO_OUTCOME,
   type PackedField,
+  spreadWordsOf,
   type Variable,
 } from '../../kernel/machine-adapter/internal.js'
 import { Engine, NO_NUMBER, PROJECTION, type Read, type RowAnswer, SEEN, TRAIT, type Watch } from './engine.js'
+import { SPREAD_READ } from './engine-model.js'
+import { Misses, MissTally } from './miss-tally.js'
 import type { RowModel } from './rows.js'
 import { type StoredStates, type ValueCount, variableValuesOf } from './value-counts.js'
 
@@ -32,6 +36,10 @@ export class MachineRowModel implements RowModel {
   readonly actions: Watch['functions']
   readonly constraint: Watch['functions'][number] | undefined
   readonly internedCount: (() => number) | undefined
+  readonly misses = new MissTally()
+  /** The address of each `Branching`, and of each order that they use. */
+  readonly #branchings = new Map<Branching, number>()
+  readonly #orders = new Map<string, { readonly at: number; length: number }>()
   /** Per action: the address of each outcome, by outcome id. */
   readonly #outcomes: Map<number, number>[]
   readonly #state: number[] = []
@@ -50,15 +58,16 @@ export class MachineRowModel implements RowModel {
       forms === undefined &&
       constraint === undefined &&
       layout.variables.every(({ fields }) => fields.every(({ mask }) => mask >= 0))
-    this.traits = forms !== undefined ? TRAIT.forms : this.#isNarrow ? TRAIT.narrow : 0
+    const sparse = layout.spreads.length > 0 ? TRAIT.sparse : 0
+    this.traits = sparse | (forms !== undefined ? TRAIT.forms : this.#isNarrow ? TRAIT.narrow : 0)
     this.#fields = layout.variables.flatMap(({ fields }) => fields)
     const open = this.#fields.filter(({ count }) => count === Infinity)
     if (forms !== undefined && open.length > 0)
-      this.internedCount = () => open.reduce((sum, field) => sum + field.known(), 0)
+      this.internedCount = () => open.reduce((sum, field) => sum + sizeOfField(field), 0)
     this.#outcomes = system.actions.map(() => new Map())
     this.actions = system.actions.map((_, action) => () => this.#evaluateAction(action))
     if (system.constraint !== undefined) {
-      const isWithin = system.told('constraint', system.constraint)
+      const isWithin = this.#told('constraint', system.constraint)
       this.constraint = () => {
         const { answer, read } = isWithin(this.state())
         // The engine treats results 0 and 1 as disabled.
@@ -68,9 +77,44 @@ export class MachineRowModel implements RowModel {
     this.engine = Engine.for(this)
   }
 
+  #told(location: string, holds: (variables: never) => boolean): (state: MachineState) => AnswerWithReads<boolean> {
+    const evaluate = this.system.told(location, holds)
+    const misses = this.misses.predicates.getOrInsertComputed(location, () => new Misses())
+    return (state) => {
+      const result = evaluate(state)
+      misses.note(result.read)
+      return result
+    }
+  }
+
+  /** Writes the record that `wasm/machine.ts` describes. */
+  #addressOf(branching: Branching): number {
+    const { engine } = this
+    const { selector, firstWord, masks } = branching
+    const create = () => ({ at: engine.write(new Array<number>(32 * masks.length).fill(0)), length: 0 })
+    const order = this.#orders.getOrInsertComputed(`${firstWord} ${branching.order}`, create)
+    return this.#branchings.getOrInsertComputed(branching, () => {
+      const positions = branching.allPositions()
+      if (positions.length > order.length) {
+        // Further members do not change the order of the others, so the earlier records stay valid.
+        const entries = new Array<number>(32 * masks.length).fill(0)
+        for (const [rank, position] of positions.entries()) {
+          entries[position]! |= rank
+          entries[rank]! |= position << 16
+        }
+        engine.overwrite(order.at, entries)
+        order.length = positions.length
+      }
+      return engine.write([0, NO_NUMBER, 4 * selector.word, 4 * firstWord, masks.length, order.at, ...masks])
+    })
+  }
+
   #evaluateAction(action: number): RowAnswer {
     const { answer, read } = this.system.outcomeOf(action, this.state())
+    this.misses.actions.getOrInsertComputed(this.system.actions[action]!.action, () => new Misses()).note(read)
     if (answer === NO_OUTCOME) return { answer: 0, read: read.map(readOf) }
+    const branching = this.system.branchingOf(answer)
+    if (branching !== undefined) return { answer: this.#addressOf(branching), read: read.map(readOf) }
     let at = this.#outcomes[action]!.get(answer)
     if (at === undefined) {
       const branches = this.system.writesOf(answer)
@@ -93,7 +137,7 @@ export class MachineRowModel implements RowModel {
 
   /** Wraps a predicate as a watch function that matches when it returns `wanted` or throws. */
   watchFunction(location: string, holds: (variables: never) => boolean, wanted: boolean): () => RowAnswer {
-    const evaluate = this.system.told(location, holds)
+    const evaluate = this.#told(location, holds)
     const toRowAnswer = ({ answer, read }: AnswerWithReads<boolean>) => ({
       answer: answer === wanted ? SEEN : 0,
       read: read.map(readOf),
@@ -116,7 +160,7 @@ export class MachineRowModel implements RowModel {
     return () => {
       if (engine.stepWord(0) >>> EXIT_SHIFT === 0) return { answer: 0, read: [exitRead] }
       const { answer, read } = engine.inSuccessorRow(evaluate)
-      return { answer, read: [exitRead, ...read.map(([word, look, mask]): Read => [word + words, look, mask])] }
+      return { answer, read: [exitRead, ...read.map(([word, ...rest]): Read => [word + words, ...rest])] }
     }
   }
 
@@ -124,7 +168,7 @@ export class MachineRowModel implements RowModel {
   readsOf(slot: number): Read[] {
     const field = this.#fields[slot]!
     if (this.#isNarrow) this.engine.wasm.noteStepRead(field.word, field.shift, field.mask)
-    return [readOf(field)]
+    return [readOf(field), ...spreadWordsOf(field).map((word): Read => [word, PROJECTION.itself, NO_NUMBER])]
   }
 
   /** The engine identifies an event by its action. */
@@ -157,7 +201,7 @@ export class MachineRowModel implements RowModel {
   }
 
   sizes(): ReadonlyMap<string, number> {
-    const sizeOf = ({ fields }: Variable) => fields.reduce((product, field) => product * field.known(), 1)
+    const sizeOf = ({ fields }: Variable) => fields.reduce((product, field) => product * sizeOfField(field), 1)
     return new Map(this.system.layout.variables.map((variable) => [`variable ${variable.name}`, sizeOf(variable)]))
   }
 
@@ -197,5 +241,14 @@ function bitsOf(writes: ArrayLike<number>): number[] {
 /** The empty list, for queries that apply only to clusters. */
 const none = (): number[] => [0]
 
-const readOf = ({ word, shift, mask }: PackedField): Read =>
-  mask < 0 || mask >= BRANCHES_MAX ? [word, PROJECTION.itself, NO_NUMBER] : [word, shift, mask]
+/** The number of values that a field has had or, if it is spread, of their parts. */
+const sizeOfField = (field: PackedField): number => field.known() + (field.spread?.partCount ?? 0)
+
+function readOf({ word, shift, mask, projection }: PackedField): Read {
+  if (projection === undefined)
+    return mask < 0 || mask >= BRANCHES_MAX ? [word, PROJECTION.itself, NO_NUMBER] : [word, shift, mask]
+  const { kind, masks, floor } = projection
+  return kind === 'bits'
+    ? [word, masks[0]!, SPREAD_READ.bits]
+    : [word, floor | (masks.length << 16), SPREAD_READ[kind], masks]
+}

@@ -2,6 +2,7 @@
  * Compares the watches of a checkpoint with those of the present properties, and replaces them if they differ. State watches
  * can be replaced, because the stored states can be judged again. Step watches cannot: transitions are not stored.
  */
+import { SPREAD_READ } from './engine-model.js'
 import { CannotRejudge, QUERY, type QueryEntry, rewriteLog } from './query-log.js'
 import type { Exports } from './wasm-exports.js'
 
@@ -104,16 +105,21 @@ function stepTreeIds(stored: WatchLayout, present: WatchLayout): Map<number, num
   return ids
 }
 
-/** The result of a `tree` query: the answer, the number of reads, and the reads. */
+/** The result of a `tree` query: the answer, the number of reads, the reads, and their further masks. */
 function recordAt(words: Uint32Array, address: number): Uint32Array {
   const start = address / 4
-  return words.subarray(start, start + RECORD_HEADER + READ_WORDS * words[start + 1]!)
+  const end = start + RECORD_HEADER + READ_WORDS * words[start + 1]!
+  let masks = 0
+  for (let read = start + RECORD_HEADER; read < end; read += READ_WORDS)
+    if (words[read + 2]! >= SPREAD_READ.novelty && words[read + 2]! <= SPREAD_READ.count)
+      masks += words[read + 1]! >>> 16
+  return words.subarray(start, end + masks)
 }
 
 /** The change ids by which a record's reads project their words, in order. */
 function projectionsOf(record: Uint32Array): number[] {
   const projections: number[] = []
-  for (let read = RECORD_HEADER; read < record.length; read += READ_WORDS)
+  for (let read = RECORD_HEADER; read < RECORD_HEADER + READ_WORDS * record[1]!; read += READ_WORDS)
     if (record[read + 2] === NO_NUMBER && record[read + 1]! < CHANGES_END) projections.push(record[read + 1]!)
   return projections
 }

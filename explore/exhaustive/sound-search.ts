@@ -1,4 +1,4 @@
-/** The entry point of exhaustive search, for protocols and machines. Drops reductions that turn out to be unsound. */
+/** The entry point of exhaustive search, for protocols and machines. Starts over without an unsound reduction, or with a better encoding. */
 
 import { isStepProperty } from '../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, ModelError } from '../../kernel/index.js'
@@ -10,6 +10,7 @@ import { TRANSITIONS_NOT_STORED } from '../engine/stored-watches.js'
 import type { ShortestOptions } from '../judging/results.js'
 import type { Checkpoint, Checkpoints } from './explicit/breadth-first.js'
 import type { TraceBuilder } from './explicit/counterexample.js'
+import { BetterEncoding, type EncodingOptions, FIRST_ENCODING } from './explicit/encoding.js'
 import { ModelChecker, type SearchAttempt } from './explicit/model-checker.js'
 import type { OutlineSource } from './explicit/outline/index.js'
 import type { ReductionDeclaration } from './explicit/reduction/index.js'
@@ -44,6 +45,9 @@ class SoundSearch<Attempt extends SearchAttempt> {
   #dropped: readonly ReductionDeclaration[]
   #restartReason: string | undefined
   #rejudges = false
+  #storage: EncodingOptions
+  /** What the attempts with other encodings have restored and called. */
+  #beforeEncoding: Pick<SearchReport, 'resumed' | 'handlerCalls'> = { handlerCalls: 0 }
   /** Why the checkpoint does not fit with today's ids of values. Set once the former ones are being tried. */
   #firstObstacle: ModelMismatch | undefined
   /** Confirmed violations of abandoned attempts, by property: the larger search may end before it reaches them. */
@@ -58,6 +62,8 @@ class SoundSearch<Attempt extends SearchAttempt> {
     const last = options.checkpoints?.last
     this.#restartReason = options.checkpoints?.restartReason
     this.#dropped = last?.progress.dropped ?? []
+    this.#storage = options.storage ?? FIRST_ENCODING
+    if (last !== undefined) this.#storage = { ...this.#storage, encoding: last.progress.encoding ?? {} }
     this.#attempt = this.#start(last)
   }
 
@@ -77,6 +83,10 @@ class SoundSearch<Attempt extends SearchAttempt> {
       } catch (error) {
         if (error instanceof ModelMismatch) {
           this.#recover(error)
+          continue
+        }
+        if (error instanceof BetterEncoding) {
+          this.#changeEncoding(error)
           continue
         }
         if (!(error instanceof ModelError)) throw error
@@ -114,7 +124,29 @@ class SoundSearch<Attempt extends SearchAttempt> {
     )
     const restarted = this.#restartReason
     const resumed = restarted === undefined ? {} : { resumed: { states: 0, levels: 0, restarted } }
-    return { ...report, findings, declarations: [...report.declarations, ...this.#dropped], ...resumed }
+    const declarations = [...report.declarations, ...this.#dropped]
+    const handlerCalls = report.handlerCalls + this.#beforeEncoding.handlerCalls
+    return { ...report, ...this.#beforeEncoding, handlerCalls, findings, declarations, ...resumed }
+  }
+
+  #changeEncoding({ encoding }: BetterEncoding): void {
+    const { resumed, handlerCalls } = this.report()
+    this.#beforeEncoding = { handlerCalls, ...(resumed && { resumed }) }
+    this.#keepViolations()
+    this.#attempt.release()
+    this.#storage = { ...this.#storage, encoding }
+    this.#rejudges = false
+    // The new attempt has no stored ids to agree with.
+    if (this.#firstObstacle !== undefined) this.options.checkpoints?.useFormerIds?.(false)
+    this.#attempt = this.#start(undefined)
+  }
+
+  #keepViolations(): void {
+    const attempt = this.#attempt
+    const confirmed = attempt.confirmedViolations()
+    for (const finding of attempt.report().findings)
+      if (confirmed.includes(finding.property))
+        this.#earlier.set(finding.property, { finding, trace: attempt.detachCounterexample(finding) })
   }
 
   /** First assumes that only the properties have changed. If that fails too, with either kind of ids, starts over or throws the mismatch. */
@@ -131,6 +163,7 @@ class SoundSearch<Attempt extends SearchAttempt> {
         this.#restartReason = setAside?.(this.#firstObstacle)
         if (this.#restartReason === undefined) throw this.#firstObstacle
         this.#dropped = []
+        this.#storage = this.options.storage ?? FIRST_ENCODING
       }
     }
     this.#attempt = this.#start(this.#restartReason === undefined ? last : undefined)
@@ -139,12 +172,9 @@ class SoundSearch<Attempt extends SearchAttempt> {
   /** Starts over without the failed reduction. Returns false if the error is for the model's author to fix. */
   #dropReduction(error: ReductionError): boolean {
     const attempt = this.#attempt
-    const { reductions, declarations, findings } = attempt.report()
+    const { reductions, declarations } = attempt.report()
     if (reductions[error.reduction] === null) return false
-    const confirmed = attempt.confirmedViolations()
-    for (const finding of findings)
-      if (confirmed.includes(finding.property))
-        this.#earlier.set(finding.property, { finding, trace: attempt.detachCounterexample(finding) })
+    this.#keepViolations()
     const isInherited = this.model.mayInheritDeclarations(error.role)
     if (!isInherited && !(error instanceof InapplicableReduction) && this.#earlier.size === 0) return false
     const dropped = declarations
@@ -163,19 +193,21 @@ class SoundSearch<Attempt extends SearchAttempt> {
       ...this.options,
       reductions: { ...this.options.reductions, ...disabled },
       checkpoints: this.#checkpoints(last),
+      storage: this.#storage,
     }
     return this.createAttempt(this.model, options)
   }
 
-  /** Records dropped declarations in each checkpoint, so that a resumed search uses the same reductions. */
+  /** Records the dropped declarations and the encoding in each checkpoint, so that a resumed search uses the same. */
   #checkpoints(last: Checkpoint | undefined): Checkpoints | undefined {
     const { checkpoints } = this.options
     const dropped = this.#dropped
     if (checkpoints === undefined) return undefined
-    if (dropped.length === 0)
-      return { last, rejudges: this.#rejudges, offer: (take, cut) => checkpoints.offer(take, cut) }
-    const annotate = (taken: Checkpoint): Checkpoint => ({ ...taken, progress: { ...taken.progress, dropped } })
-    return { last, offer: (take, cut) => checkpoints.offer(() => annotate(take()), cut) }
+    const { encoding } = this.#storage
+    const own = { ...(dropped.length > 0 && { dropped }), ...(Object.keys(encoding).length > 0 && { encoding }) }
+    const annotate = (taken: Checkpoint): Checkpoint => ({ ...taken, progress: { ...taken.progress, ...own } })
+    const rejudges = this.#rejudges && dropped.length === 0
+    return { last, rejudges, offer: (take, cut) => checkpoints.offer(() => annotate(take()), cut) }
   }
 }
 

@@ -24,7 +24,7 @@ import { type DrawEnd, type DrawnCall, DrawTrees } from './draw-trees.js'
 import { type AnswerWithReads, type GuardedCalls, impurityError, isPurityCheckDue } from './guarded-calls.js'
 import type { AnyMachine } from './machine.js'
 import { type ActionOutcomes, applyWrites, OUTCOMES_MAX } from './outcomes.js'
-import type { MachineState } from './packed-field.js'
+import type { Branching, MachineState } from './packed-field.js'
 import {
   type CountedPick,
   type OfferedPick,
@@ -96,6 +96,15 @@ export class ActionResults {
     return this.#learn(isDrawn ? this.#drawn : this.#listed, action, state, { answer, read })
   }
 
+  /** Returns the leaf of each member that the action may choose, in the order of its options. */
+  leavesOf(action: number, state: MachineState, branching: Branching): number[] {
+    const selecting = Array.from(state)
+    return branching.positionsIn(state).map((position) => {
+      selecting[branching.selector.word] = position + 1
+      return this.leafOf(action, selecting)
+    })
+  }
+
   /** Calls an action for all of its outcomes, and returns their id. Throws `TooManyOutcomes`. */
   outcomeOf(
     action: number,
@@ -106,7 +115,9 @@ export class ActionResults {
     const max = Math.min(combinationsMax, Math.max(NARROW_OUTCOMES_MAX, this.wideWorkLeft))
     const { outcomes, isDrawn, width } = this.#call(action, state, false, (call) => allOutcomes(call, max))
     if (width > NARROW_OUTCOMES_MAX) this.wideWorkLeft -= width
-    return { answer: this.outcomes.idOf(outcomes), read: [...this.calls.view.read], isDrawn }
+    const { read, branching } = this.calls.view
+    const answer = branching === undefined ? this.outcomes.idOf(outcomes) : this.outcomes.idOfBranching(branching)
+    return { answer, read: [...read], isDrawn: isDrawn || branching !== undefined }
   }
 
   isKnownListed(action: number, state: MachineState): boolean {
@@ -130,7 +141,9 @@ export class ActionResults {
     const answers = picks.map(({ index }) => index)
     const call = this.#callForDraw(action, state, pick, answers)
     if (call === undefined) return undefined
-    if (!this.#draws.learn(action, state, call)) throw impurityError(this.actions[action]!.place)
+    // The parts of a call are learnt separately, but the reads of spread values are valid only together.
+    if (this.calls.view.layout.spreads.length === 0 && !this.#draws.learn(action, state, call))
+      throw impurityError(this.actions[action]!.place)
     return drawnOutcome(state, call, call.picks)
   }
 
@@ -202,17 +215,28 @@ export class ActionResults {
       // A second draw would only find the wide list that the first one kept.
       return isDue && !(isDraw && isWide)
     }
+    const { view } = this.calls
+    view.mayBranch = !isDraw
     try {
       const result = this.calls.checked(place, compute, state, isRepeated, hasSameOutcomes)
       const { listener } = actionCalls
-      const { config, variables } = this.calls.view
       if (typeof FAULTLINE_PAGE === 'undefined' && listener?.model === this.machine.name)
-        listener.onCall(instance, config, variables, result.outcomes.length > 0, repeatOf(result, isDraw, picks))
+        view.lend((variables) =>
+          listener.onCall(
+            instance,
+            view.config,
+            variables,
+            result.outcomes.length > 0,
+            repeatOf(result, isDraw, picks),
+          ),
+        )
       return result
     } catch (error) {
       // It is usually caught, and finding a source line is slow.
       if (error instanceof TooManyOutcomes) throw error
       throw withChoices(markFailure('exception', markFailure('assertion', locate(error))), instance.label, picks)
+    } finally {
+      view.mayBranch = false
     }
   }
 

@@ -48,13 +48,25 @@ export class GuardedCalls {
   ): T {
     const { view } = this
     this.count++
-    const answer = this.once(location, compute, state)
+    let answer: T
+    let growth: number
+    // A call that makes further members known would read differently if it were repeated.
+    do {
+      growth = this.#growth()
+      answer = this.once(location, compute, state)
+    } while (growth !== this.#growth())
     if (!isRepeated(answer)) return answer
     const read = [...view.read]
     const second = this.once(location, compute, state)
     const hasSameReads = read.length === view.read.length && read.every((field, i) => field === view.read[i])
     if (!isSame(answer, second) || !hasSameReads) throw impurityError(location)
     return answer
+  }
+
+  #growth(): number {
+    let sum = 0
+    for (const spread of this.view.layout.spreads) sum += spread.growth
+    return sum
   }
 
   once<T>(location: string, compute: (variables: never) => T, state: MachineState): T {

@@ -25,7 +25,11 @@ export function emitInitialStates(layout: MachineLayout, writes: readonly Write[
   const words = new Int32Array(layout.length)
   forEachChoice(writes, (chosen) => {
     words.fill(0)
-    for (const { field, code } of chosen) words[field.word]! |= code << field.shift
+    for (const { field, code, spread } of chosen) {
+      words[field.word]! |= code << field.shift
+      for (let i = 0; spread !== undefined && i < spread.words.length; i += 3)
+        words[spread.words[i]!] = spread.words[i + 2]!
+    }
     emit(words, words.length)
   })
 }

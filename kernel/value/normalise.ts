@@ -37,7 +37,7 @@ export function normaliseValue(
 }
 
 /** Immutable keeps up to this many entries in the order of their insertion, and more in a hash trie. */
-const INSERTION_ORDER_MAX = 8
+export const INSERTION_ORDER_MAX = 8
 
 /** Immutable hashes a Record again on every call, and a growing set is normalised after each new member. */
 const recordHashes = new WeakMap<object, number>()

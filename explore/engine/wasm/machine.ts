@@ -2,7 +2,7 @@
 
 import { DISABLED, groupCount, matchingRules, RULE_ACTION, RULE_DEFERRED, RULE_SET, ruleAt } from './action-index'
 import { hasMissed, NO_NUMBER } from './host'
-import { ACTIONS, CHILD, CONSTRAINT, NEXT, PARENT } from './memory-map'
+import { ACTIONS, CHILD, CONSTRAINT, FORM, NEXT, PARENT } from './memory-map'
 import { copyRow } from './rows'
 import { emitKey, emitKeys, emitRow } from './search'
 import { cacheJudgedRules, judgedRules } from './step-cache'
@@ -16,38 +16,85 @@ const WRITE: usize = 12
 /** Marks the event of a transition that leaves the constraint. It is judged, but its state is not stored. */
 const EXIT: u32 = 1 << 30
 
+/** As in `kernel/machine/members/slots.ts`. */
+const BITS_PER_WORD: u32 = 30
+/**
+ * Record of a `Branching`: an unused flag, `NO_NUMBER`, the row offsets of the selector and of the first word, the number of words,
+ * the address of the order, and then the masks. Entry `i` of the order has the rank of position `i` and the position of rank `i`,
+ * in 16 bits each.
+ */
+const BRANCHING_MASKS: usize = 24
+
 /** Emits the successors of the parent row and returns the number of transitions. */
 export function expandMachine(): u32 {
   const row = threadBase + PARENT
-  const child = threadBase + CHILD
   const actions = load<u32>(ACTIONS)
-  const constraint = load<u32>(CONSTRAINT)
   let transitions: u32 = 0
   for (let action: u32 = 0; action < actions; action++) {
     const outcome = evaluateTree(action, row)
     if (outcome <= DISABLED) continue
-    // Outcome record: coverage flag, branch count, then each branch's write count and writes.
-    let branch = <usize>outcome + 8
-    // Write the flag only once: other threads read the same cache line.
-    if (load<u32>(outcome) === 0) store<u32>(outcome, 1)
-    for (let branches = load<u32>(outcome, 4); branches > 0; branches--) {
-      copyRow(row, child)
-      const end = branch + 4 + <usize>load<u32>(branch) * WRITE
-      for (let write = branch + 4; write < end; write += WRITE) {
-        const word = child + load<usize>(write)
-        store<u32>(word, (load<u32>(word) & load<u32>(write, 4)) | load<u32>(write, 8))
-      }
-      branch = end
-      const isExit = constraint !== NO_NUMBER && evaluateTree(constraint, child) <= DISABLED
-      if (hasMissed) return transitions
-      setEvent(isExit ? action | EXIT : action)
-      if (isExit) {
-        if (isWatching) judgeStep(child)
-        continue
-      }
-      emitRow(child)
-      transitions++
+    transitions += load<u32>(outcome, 4) === NO_NUMBER ? emitBranching(action, outcome) : emitOutcome(action, outcome)
+    if (hasMissed) break
+  }
+  return transitions
+}
+
+/** Evaluates an action for each member that it may choose. They are sorted as the bits of their ranks. */
+function emitBranching(action: u32, branching: usize): u32 {
+  const row = threadBase + PARENT
+  const selector = row + load<usize>(branching, 8)
+  const members = row + load<usize>(branching, 12)
+  const words = load<usize>(branching, 16)
+  const order = load<usize>(branching, 20)
+  // A machine has no other use for this row.
+  const ranks = threadBase + FORM
+  for (let word: usize = 0; word < words; word++) store<u32>(ranks + (word << 2), 0)
+  for (let word: usize = 0; word < words; word++) {
+    let bits = load<u32>(members + (word << 2)) & load<u32>(branching + (word << 2), BRANCHING_MASKS)
+    for (; bits !== 0; bits &= bits - 1) {
+      const rank = <u32>load<u16>(order + ((word * BITS_PER_WORD + ctz(bits)) << 2))
+      const at = ranks + ((<usize>(rank >> 5)) << 2)
+      store<u32>(at, load<u32>(at) | (1 << (rank & 31)))
     }
+  }
+  let transitions: u32 = 0
+  for (let word: usize = 0; word < words; word++)
+    for (let bits = load<u32>(ranks + (word << 2)); bits !== 0; bits &= bits - 1) {
+      store<u32>(selector, <u32>load<u16>(order + (((word << 5) + ctz(bits)) << 2), 2) + 1)
+      const outcome = evaluateTree(action, row)
+      store<u32>(selector, 0)
+      if (outcome > DISABLED) transitions += emitOutcome(action, outcome)
+      if (hasMissed) return transitions
+    }
+  return transitions
+}
+
+/** Outcome record: coverage flag, branch count, then each branch's write count and writes. */
+function emitOutcome(action: u32, outcome: usize): u32 {
+  const row = threadBase + PARENT
+  const child = threadBase + CHILD
+  const constraint = load<u32>(CONSTRAINT)
+  let transitions: u32 = 0
+  let branch = outcome + 8
+  // Write the flag only once: other threads read the same cache line.
+  if (load<u32>(outcome) === 0) store<u32>(outcome, 1)
+  for (let branches = load<u32>(outcome, 4); branches > 0; branches--) {
+    copyRow(row, child)
+    const end = branch + 4 + <usize>load<u32>(branch) * WRITE
+    for (let write = branch + 4; write < end; write += WRITE) {
+      const word = child + load<usize>(write)
+      store<u32>(word, (load<u32>(word) & load<u32>(write, 4)) | load<u32>(write, 8))
+    }
+    branch = end
+    const isExit = constraint !== NO_NUMBER && evaluateTree(constraint, child) <= DISABLED
+    if (hasMissed) return transitions
+    setEvent(isExit ? action | EXIT : action)
+    if (isExit) {
+      if (isWatching) judgeStep(child)
+      continue
+    }
+    emitRow(child)
+    transitions++
   }
   return transitions
 }

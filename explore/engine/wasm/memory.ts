@@ -102,6 +102,16 @@ export function put(table: usize, first: u32, second: u32, value: u32): void {
   insert(table, first + 1, second, value)
 }
 
+/** Changes the value of a key pair, which must be present. */
+export function replace(table: usize, first: u32, second: u32, value: u32): void {
+  const slots = load<usize>(table)
+  const mask = load<u32>(table, 4)
+  let at = hashPair(first, second) & mask
+  while (load<u32>(slots + <usize>at * SLOT) !== first + 1 || load<u32>(slots + <usize>at * SLOT, 4) !== second)
+    at = (at + 1) & mask
+  store<u32>(slots + <usize>at * SLOT, value, 8)
+}
+
 function insert(table: usize, key: u32, second: u32, value: u32): void {
   const slots = load<usize>(table)
   const mask = load<u32>(table, 4)

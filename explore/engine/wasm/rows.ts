@@ -25,7 +25,7 @@ import { held } from './slots'
 import { passOverSpilled, SPILLED_PASS_FOLD, SPILLED_PASS_MAXIMA, SPILLED_PASS_PACK } from './spill'
 import { clearRecent } from './states'
 import { threadBase } from './thread-local'
-import { has, NARROW } from './traits'
+import { has, NARROW, SPARSE } from './traits'
 import { PACK, rehash, runPartitioned, workerCount } from './worker-pool'
 
 /** Root record, for a value stored directly in the key: row offset, shift, mask. */
@@ -205,12 +205,13 @@ function neededBits(): u32 {
   return bits
 }
 
-/** Folds the two values with the fewest bits. */
+/** Folds the two values with the fewest bits, or else a sparse word with one of them. */
 function foldTwo(row: usize): void {
   const number = load<usize>(FOLDS)
   const fold = FOLD_LIST + number * FOLD
-  store<usize>(fold, takeSmallest())
-  store<usize>(fold, takeSmallest(), 4)
+  const sparse = findSparseWord()
+  store<usize>(fold, take(sparse === 0 ? findSmallest() : sparse))
+  store<usize>(fold, take(findSmallest()), 4)
   store<usize>(FOLDS, number + 1)
   const at = (load<usize>(WORDS) + number) << 2
   foldAll(row, 0, number, number + 1)
@@ -231,13 +232,27 @@ export function foldFrom(from: usize, to: usize): void {
   }
 }
 
-/** Removes the narrowest root from the key and returns its row offset. */
-function takeSmallest(): usize {
-  const last = ROOT_LIST + (load<usize>(ROOTS) - 1) * ROOT
+/** Returns the root of a word that would take far fewer bits as an id, or 0. In the key, it would force all others into large folds. */
+function findSparseWord(): usize {
+  if (!has(SPARSE)) return 0
+  const end = ROOT_LIST + load<usize>(ROOTS) * ROOT
+  for (let root = ROOT_LIST; root < end; root += ROOT)
+    if (load<usize>(root) < load<usize>(WORDS) << 2 && bitsOf(root) > WORD_BITS) return root
+  return 0
+}
+
+function findSmallest(): usize {
+  const end = ROOT_LIST + load<usize>(ROOTS) * ROOT
   let smallest = ROOT_LIST
-  for (let root = ROOT_LIST; root <= last; root += ROOT) if (bitsOf(root) < bitsOf(smallest)) smallest = root
-  const at = load<usize>(smallest)
-  memory.copy(smallest, smallest + ROOT, last - smallest)
+  for (let root = ROOT_LIST; root < end; root += ROOT) if (bitsOf(root) < bitsOf(smallest)) smallest = root
+  return smallest
+}
+
+/** Removes a root from the key and returns its row offset. */
+function take(root: usize): usize {
+  const last = ROOT_LIST + (load<usize>(ROOTS) - 1) * ROOT
+  const at = load<usize>(root)
+  memory.copy(root, root + ROOT, last - root)
   store<usize>(ROOTS, load<usize>(ROOTS) - 1)
   return at
 }

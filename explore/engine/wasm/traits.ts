@@ -17,6 +17,8 @@ export const NARROW: u32 = 32
 export const UNSENT: u32 = 64
 /** Messages age, which the environment word records. */
 export const AGES: u32 = 128
+/** A machine with spread values, whose words may have many bits and still few different values. */
+export const SPARSE: u32 = 256
 
 export function has(trait: u32): bool {
   return (load<u32>(TRAITS) & trait) !== 0

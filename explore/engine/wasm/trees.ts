@@ -3,7 +3,7 @@
  * forks are reads and leaves are results. An odd reference is a leaf; an even one is the address of a fork.
  */
 import { isFrozen, NO_NUMBER, queryTree, recordMiss, reportImpure } from './host'
-import { allocate, get, put, reserve } from './memory'
+import { allocate, get, put, replace, reserve } from './memory'
 import { ACTIONS, BRANCHES, NODES, TREES, WORDS } from './memory-map'
 import { applyChange, inboxOf, localOf } from './nodes'
 import { unpack } from './rows'
@@ -14,6 +14,16 @@ export const UNKNOWN: u32 = 0
 export const WIDE: u32 = u32.MAX_VALUE
 /** Fork record: row offset, shift or projection, mask, then the branches unless it is `WIDE`. */
 const FORK: usize = 12
+/**
+ * Masks of the forks on a machine's spread values, by the kinds of `kernel/machine/projection.ts`. `BITS` has its bit mask in the
+ * place of the shift. The others have their floor and their number of masks there, in 16 bits each, and those masks come after two
+ * branches. The branches of `BITS` and `COUNT` are in the hash table.
+ */
+const BITS: u32 = WIDE - 1
+const COUNT: u32 = WIDE - 2
+const EXCEEDS: u32 = WIDE - 3
+const NOVELTY: u32 = WIDE - 4
+const MASKS: usize = FORK + 8
 /** The identity projection. Other projections are ids of registered changes. */
 const IDENTITY: u32 = NO_NUMBER
 /** Projections of a node: its inbox, and whether the inbox is empty. */
@@ -99,13 +109,36 @@ function handleMiss(tree: u32, row: usize): u32 {
 function branchOf(fork: usize, row: usize): u32 {
   const mask = load<u32>(fork, 8)
   const value = load<u32>(row + load<usize>(fork))
-  if (mask !== WIDE) return load<u32>(fork + ((<usize>((value >> load<u32>(fork, 4)) & mask)) << 2), FORK)
-  return hashedBranchOf(fork, value)
+  if (mask < NOVELTY) return load<u32>(fork + ((<usize>((value >> load<u32>(fork, 4)) & mask)) << 2), FORK)
+  if (mask <= EXCEEDS) return load<u32>(testedBranchOf(fork, row))
+  const branch = get(BRANCHES, <u32>fork, hashKeyOf(fork, row))
+  return branch === NO_NUMBER ? UNKNOWN : branch
 }
 
-function hashedBranchOf(fork: usize, value: u32): u32 {
-  const branch = get(BRANCHES, <u32>fork, project(fork, value))
-  return branch === NO_NUMBER ? UNKNOWN : branch
+/** Returns the address of the branch of an `EXCEEDS` or `NOVELTY` fork. */
+function testedBranchOf(fork: usize, row: usize): usize {
+  return fork + FORK + ((<usize>(countAt(fork, row) > <u32>load<u16>(fork, 4))) << 2)
+}
+
+function countAt(fork: usize, row: usize): u32 {
+  const words = row + load<usize>(fork)
+  const bytes = maskBytesOf(fork)
+  let count: u32 = 0
+  for (let at: usize = 0; at < bytes; at += 4) count += popcnt(load<u32>(words + at) & load<u32>(fork + at, MASKS))
+  return count
+}
+
+/** Takes a fork, or a read of a record. */
+function maskBytesOf(fork: usize): usize {
+  const mask = load<u32>(fork, 8)
+  return mask >= NOVELTY && mask <= COUNT ? (<usize>load<u16>(fork, 6)) << 2 : 0
+}
+
+function hashKeyOf(fork: usize, row: usize): u32 {
+  const mask = load<u32>(fork, 8)
+  const value = load<u32>(row + load<usize>(fork))
+  if (mask === WIDE) return project(fork, value)
+  return mask === BITS ? value & load<u32>(fork, 4) : countAt(fork, row)
 }
 
 /** Projects a word for a fork. A node's projections apply to its local state unless they name its inbox. */
@@ -121,41 +154,56 @@ function project(fork: usize, value: u32): u32 {
   return projection === IDENTITY ? local : applyChange(projection, local)
 }
 
-/** Adds a path to a tree. `record` holds the result, the read count, then each read's offset, shift and mask. */
+/**
+ * Adds a path to a tree. `record` holds the result, the read count, then each read's offset, shift and mask, and then the
+ * masks of all reads that have several.
+ */
 function insertPath(tree: u32, row: usize, record: usize): u32 {
   if (tree < load<u32>(ACTIONS)) treeVersion++
   const leaf = (load<u32>(record) << 1) | 1
   const end = record + 8 + <usize>load<u32>(record, 4) * FORK
+  let masks = end
   let from: usize = 0
   let at = load<u32>(rootOf(tree))
   for (let read = record + 8; read < end; read += FORK) {
-    if (at === UNKNOWN) {
-      at = forkAt(read)
-      attach(tree, from, row, at)
-    } else if ((at & 1) === 1 || load<u64>(at) !== load<u64>(read)) reportImpure(tree)
+    if (!isForkOn(at, read, masks)) at = attach(tree, from, row, at, forkAt(read, masks))
+    masks += maskBytesOf(read)
     from = at
     at = branchOf(at, row)
   }
-  if (at !== UNKNOWN) reportImpure(tree)
-  attach(tree, from, row, leaf)
-  return leaf
+  return attach(tree, from, row, at, leaf)
 }
 
-function forkAt(read: usize): u32 {
+function isForkOn(at: u32, read: usize, masks: usize): bool {
+  if (at === UNKNOWN || (at & 1) === 1 || load<u64>(at) !== load<u64>(read) || maskOf(at) !== load<u32>(read, 8))
+    return false
+  return memory.compare(at + MASKS, masks, maskBytesOf(read)) === 0
+}
+
+function forkAt(read: usize, masks: usize): u32 {
   const mask = load<u32>(read, 8)
-  const fork = allocate(FORK + (mask === WIDE ? 0 : (<usize>mask + 1) << 2))
+  const bytes = maskBytesOf(read)
+  const fork = allocate(mask >= BITS ? FORK : mask >= NOVELTY ? MASKS + bytes : FORK + ((<usize>mask + 1) << 2))
   memory.copy(fork, read, FORK)
+  memory.copy(fork + MASKS, masks, bytes)
   return <u32>fork
 }
 
-/** Attaches `next` to the branch that `row` takes at `fork`; fork 0 is the root. */
-function attach(tree: u32, fork: usize, row: usize, next: u32): void {
+/**
+ * Makes `next` the branch that `row` takes at `fork`, and returns it; fork 0 is the root. Unless the function is impure, the
+ * `former` branch is unknown, or is a `NOVELTY` fork from before further members became known.
+ */
+function attach(tree: u32, fork: usize, row: usize, former: u32, next: u32): u32 {
+  if (former !== UNKNOWN && ((former & 1) === 1 || maskOf(former) !== NOVELTY)) reportImpure(tree)
   if (fork === 0) {
     store<u32>(rootOf(tree), next)
-    return
+    return next
   }
   const mask = load<u32>(fork, 8)
   const value = load<u32>(row + load<usize>(fork))
-  if (mask === WIDE) put(BRANCHES, <u32>fork, project(fork, value), next)
-  else store<u32>(fork + ((<usize>((value >> load<u32>(fork, 4)) & mask)) << 2), next, FORK)
+  if (mask < NOVELTY) store<u32>(fork + ((<usize>((value >> load<u32>(fork, 4)) & mask)) << 2), next, FORK)
+  else if (mask <= EXCEEDS) store<u32>(testedBranchOf(fork, row), next)
+  else if (former === UNKNOWN) put(BRANCHES, <u32>fork, hashKeyOf(fork, row), next)
+  else replace(BRANCHES, <u32>fork, hashKeyOf(fork, row), next)
+  return next
 }

@@ -3,6 +3,7 @@
  * has a shortest counterexample.
  */
 
+import type { Encoding } from '../../../kernel/machine/members/index.js'
 import type { Disk, SearchWorkers } from '../../engine/engine.js'
 import type { EngineImage } from '../../engine/image.js'
 import { ModelMismatch } from '../../engine/query-log.js'
@@ -97,6 +98,8 @@ interface SearchProgress {
   readonly cut?: SearchCutoff
   /** Declarations that were dropped before this search started. */
   readonly dropped?: readonly ReductionDeclaration[]
+  /** Absent if all values are stored whole. */
+  readonly encoding?: Encoding
 }
 
 /** States per batch, between two checks for a stop request. Batches start small, so that short time limits are met. */

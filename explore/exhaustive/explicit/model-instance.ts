@@ -1,5 +1,6 @@
 /** What explicit search needs of a model. `../model/` implements it for protocols and for plain machines. */
 
+import type { Encoding } from '../../../kernel/machine/members/index.js'
 import type { LivenessProperty } from '../../../properties/internal.js'
 import type { Trace } from '../../../traces/index.js'
 import type { RowModel } from '../../engine/rows.js'
@@ -25,6 +26,8 @@ export interface ModelInstance {
   countCalls(): number
   /** The distinct steps that simulated programs have taken in this search. A machine has no such count. */
   countProgramSteps?(): number
+  /** Returns a way to store the states that suits the values so far better, if there is one. */
+  improveEncoding?(states: number): Encoding | undefined
   /** Evaluates the safety and reachability properties in each state. */
   readonly monitor: {
     readonly seeksWitness: boolean

@@ -11,12 +11,8 @@ import {
   predicateOf,
   toJson,
 } from '../../../kernel/index.js'
-import {
-  type AnyMachine,
-  type MachineOptions,
-  type MachineState,
-  MachineSystem,
-} from '../../../kernel/machine/index.js'
+import type { AnyMachine, MachineOptions, MachineState } from '../../../kernel/machine/index.js'
+import { type Encoding, improveEncoding } from '../../../kernel/machine/members/index.js'
 import { scheduleOfSteps } from '../../../kernel/machine-adapter/internal.js'
 import type { MachineProperty } from '../../../properties/index.js'
 import type { LivenessProperty } from '../../../properties/internal.js'
@@ -74,6 +70,8 @@ import {
 } from '../explicit/reduction/index.js'
 import type { ModelStatistics } from '../explicit/search-report.js'
 import { fairMachine } from './machine-steps.js'
+import { searchedSystemOf, workOf } from './machine-storage.js'
+import { withSlowSearchNote } from './slow-search.js'
 
 type Property = MachineProperty<never>
 
@@ -112,8 +110,7 @@ export class MachineInstance implements ModelInstance {
   ) {
     const { reductions: { symmetry = false } = {}, checkReductions = false } = options
     // Callers that serve both kinds of model pass the options of a protocol too.
-    const config = options.system?.config
-    const system = new MachineSystem(machine, config === undefined ? {} : { config })
+    const system = searchedSystemOf(machine, options.system?.config, properties, options.storage?.encoding)
     system.results.wideWorkLeft = options.wideWorkMax ?? Infinity
     const reduction = symmetry || checkReductions ? new MachineReduction(system) : undefined
     const forms = checkReductions ? undefined : reduction
@@ -162,7 +159,11 @@ export class MachineInstance implements ModelInstance {
   }
 
   countCalls(): number {
-    return this.rows.system.calls
+    return workOf(this.rows.system)
+  }
+
+  improveEncoding(states: number): Encoding | undefined {
+    return improveEncoding(this.rows.system.layout, states)
   }
 
   liftWideWorkLimit(): void {
@@ -257,7 +258,7 @@ export class MachineInstance implements ModelInstance {
       budgets: NO_BUDGETS,
       budgetsSpent: {},
       ...(refinements && { activity: { ...NO_ACTIVITY, refinements } }),
-      diagnostics: diagnose(rows.system, this.properties),
+      diagnostics: withSlowSearchNote(diagnose(system, properties), rows, properties, search.set.size),
       handlerCalls: system.calls,
       lookups: search.expanded * system.actions.length + search.judged * properties.length,
       reductions: { obsolete: null, symmetry: reduction?.report ?? null },

@@ -113,8 +113,10 @@ class Diagnoser {
     if (!this.#texts.hasCandidates) return
     for (const { keys, fields } of layout.variables) {
       this.#texts.add(toJson(keys))
-      for (const field of fields)
+      for (const field of fields) {
         for (let code = 0; code < field.known(); code++) this.#texts.add(toJson(field.valueOf(code)))
+        if (field.spread !== undefined) this.#texts.add(toJson(field.spread.parts))
+      }
     }
   }
 

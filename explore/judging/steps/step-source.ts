@@ -77,7 +77,16 @@ export function machineSource(system: MachineSystem): StepSource {
   const { layout, config, guards, actions, machine } = system
   const fields = layout.variables.flatMap((variable) => variable.fields)
   const slots = new WeakMap(fields.map((field, slot) => [field, slot]))
-  const keyOf = (state: State, slot: number): number => readFieldCode(state, fields[slot]!)
+  const spreadValues = new Map<string, number>()
+  const keyOf = (state: State, slot: number): number => {
+    const field = fields[slot]!
+    if (field.spread === undefined) return readFieldCode(state, field)
+    const { firstWord, wordCount } = field.spread
+    return spreadValues.getOrInsert(
+      `${state[field.word]} ${state.slice(firstWord, firstWord + wordCount)}`,
+      spreadValues.size,
+    )
+  }
   let first: State | undefined
   const firstInitial = (): State => {
     if (first === undefined)

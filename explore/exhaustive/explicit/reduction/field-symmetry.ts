@@ -34,8 +34,14 @@ export function renamingOf(system: MachineSystem, members: readonly string[], pe
   const names = members.flatMap((member, i) =>
     permutation[i] === i ? [] : [`${member} → ${members[permutation[i]!]}`],
   )
-  const moves = system.layout.variables.flatMap((variable) => movesOf(variable, rename, location))
-  return { names: names.join(', '), apply: (words, into) => move(moves, words, into) }
+  const all = system.layout.variables.flatMap((variable) => movesOf(variable, rename, location))
+  const moves = all.filter(({ from }) => from.spread === undefined)
+  const spreadMoves = all.flatMap(({ from, to }) => from.spread?.renaming(to.spread!, rename, location) ?? [])
+  const apply = (words: readonly number[], into: Int32Array): void => {
+    move(moves, words, into)
+    for (let i = 0; i < spreadMoves.length; i++) spreadMoves[i]!(words, into)
+  }
+  return { names: names.join(', '), apply }
 }
 
 function move(moves: readonly FieldMove[], words: readonly number[], into: Int32Array): void {

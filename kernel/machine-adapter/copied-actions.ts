@@ -1,15 +1,16 @@
 /**
  * Calls the actions of another copy of a machine's source in states of the original. The two copies have their own
- * Record classes, which one table of values would refuse, so nothing is interned and the results are JSON.
+ * Record classes, which one table of values would refuse, so nothing is interned and the results are texts.
  */
 import type { Json } from '../base/json.js'
-import { pickedOutcome } from './action-call.js'
-import type { Picker } from './choose.js'
-import { WIDE } from './fields.js'
-import type { MachineSystem } from './machine-system.js'
-import { ActionOutcomes, applyWrites } from './outcomes.js'
-import type { MachineState, PackedField } from './packed-field.js'
-import { VariablesView } from './variables-view.js'
+import { pickedOutcome } from '../machine/action-call.js'
+import type { Picker } from '../machine/choose.js'
+import { WIDE } from '../machine/fields.js'
+import type { MachineSystem } from '../machine/machine-system.js'
+import { ActionOutcomes, applyWrites } from '../machine/outcomes.js'
+import type { MachineState, PackedField } from '../machine/packed-field.js'
+import { VariablesView } from '../machine/variables-view.js'
+import { internedTextOf } from './content-text.js'
 
 export class CopiedActions {
   readonly #outcomes: ActionOutcomes
@@ -51,6 +52,16 @@ export class CopiedActions {
       },
       pick,
     )
-    return outcomes.map((writes) => this.copy.jsonOf(applyWrites(words, writes)))
+    return outcomes.map((writes) => this.#describe(words, applyWrites(words, writes)))
+  }
+
+  /** Leaves out the values that stay equal, because a step changes few, and they may be large. */
+  #describe(before: MachineState, after: MachineState): string {
+    const parts: (number | string)[] = [...after]
+    for (const { word } of this.#wide) {
+      const textIn = (state: MachineState): string => internedTextOf(this.#values[state[word]!])
+      parts[word] = after[word] === before[word] || textIn(after) === textIn(before) ? '' : textIn(after)
+    }
+    return parts.join(' ')
   }
 }
