@@ -31,6 +31,12 @@ export function lookAheadAt(system: System, { before, stimulus }: StepInput): { 
   return { system: copy, before: copyLocal(system, copy, before), stimulus: copyStimulus(system, copy, stimulus) }
 }
 
+/** Like `obsolete.isDead`, but adds nothing to the system's own tables. */
+export function isDeadInCopy(system: System, receiver: number, envelope: number): boolean {
+  const copy = copyOf(system)
+  return copy.obsolete.isDead(copyLocal(system, copy, receiver), copyEnvelope(system, copy, envelope))
+}
+
 /** Does the work in a copy with this limit. Others look ahead in the same copy, so it gets its own limit back. */
 export function withCatchUpLimit<T>({ cluster }: System, limit: CatchUpLimit, work: () => T): T {
   const { reader } = cluster.clock!

@@ -141,9 +141,13 @@ function isConfigChosenByAuthor(suite: Suite, property: AnyProperty, isNamed: bo
 function isExcludedInOrigin(suite: Suite, property: AnyProperty, config: string | object): boolean {
   const [origin, name] = [inheritedFrom(suite, property), nameOfConfig(suite.protocol, config)]
   if (origin === undefined || name === undefined || property.only?.length === 0) return false
-  const own = canonicalText(toJson(suite.protocol.definition.configs[name]))
-  return Object.values(origin.definition.configs).some((each) => canonicalText(toJson(each)) === own)
+  const own = textOf(suite.protocol.definition.configs[name]!)
+  return Object.values(origin.definition.configs).some((each) => textOf(each) === own)
 }
+
+/** Every excluded property of every target compares all named configurations. */
+const configTexts = new WeakMap<object, string>()
+const textOf = (config: object): string => configTexts.getOrInsertComputed(config, () => canonicalText(toJson(config)))
 
 function entryFor(
   properties: readonly AnyProperty[],
