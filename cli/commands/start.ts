@@ -49,11 +49,14 @@ export async function targetsOrDefault(
   return targets
 }
 
-export async function startCheck(named: string[], { shard, ...given }: CheckFlags & OutputFlags): Promise<number> {
-  if (given.watch) {
-    const { isWatched, watch } = await import('./watch.js')
-    if (!isWatched()) return watch(await targetsOrDefault(named, { ...given, quiet: true }), given)
-  }
+export async function startCheck(named: string[], flags: CheckFlags & OutputFlags): Promise<number> {
+  if (!flags.watch) return checkOnce(named, flags)
+  if ((await import('./watched-process.js')).isWatched())
+    return (await import('./watched-checks.js')).repeatOnRequest(() => checkOnce(named, flags))
+  return (await import('./watch.js')).watch(await targetsOrDefault(named, { ...flags, quiet: true }), flags)
+}
+
+async function checkOnce(named: string[], { shard, ...given }: CheckFlags & OutputFlags): Promise<number> {
   const { withReportFiles } = await import('./report-files.js')
   return withReportFiles(given, async () => {
     const { words: expanded, project } = await expandTargets(await targetsOrDefault(named, given), given.modelFile)

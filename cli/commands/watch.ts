@@ -1,6 +1,4 @@
 /** `faultline check --watch`: repeats a check whenever the model or one of its imports changes. */
-import { type ChildProcess, spawn } from 'node:child_process'
-import { once } from 'node:events'
 import { statSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
@@ -10,20 +8,17 @@ import { type OutputFlags, RANDOM_SEED } from '../../runner/options/index.js'
 import { EXIT, UsageError, withEnvironment } from '../../runner/platform/index.js'
 import { count } from '../../traces/render/index.js'
 import { print, printError } from '../print.js'
+import { WatchedProcess } from './watched-process.js'
 
 /** Polling works on every file system, and with editors that save by replacing the file. */
 const POLL_MS = 150
 /** Looking for new check files reads whole folders, so it happens less often. */
 const POLLS_PER_SCAN = 10
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const
-const WATCHER = 'FAULTLINE_WATCHER'
-
-/** Whether this process is one of the checks that `watch` starts. */
-export const isWatched = (): boolean => process.env[WATCHER] === String(process.ppid)
 
 /**
- * Runs each check in a child process, so that changed files are reloaded and a hanging model can be killed. Results go
- * to standard output, and change notices to standard error.
+ * Runs the checks in a child process, which can be killed if a model hangs. Results go to standard output, and change
+ * notices to standard error.
  */
 export async function watch(words: readonly string[], flags: CheckFlags & OutputFlags): Promise<number> {
   let named = watchedFiles((await expandTargets(words, flags.modelFile)).words, flags)
@@ -37,6 +32,7 @@ export async function watch(words: readonly string[], flags: CheckFlags & Output
       throw error
     }
   }
+  const child = new WatchedProcess(argsOfChild(flags))
   const controller = new AbortController()
   const end = () => controller.abort()
   for (const signal of SIGNALS) process.on(signal, end)
@@ -46,18 +42,14 @@ export async function watch(words: readonly string[], flags: CheckFlags & Output
       named = await findAgain()
       const files = await modelFiles(named)
       const before = fingerprintFiles(files)
-      const check = spawn(process.execPath, [...process.execArgv, process.argv[1]!, ...argsOfChild(flags)], {
-        stdio: 'inherit',
-        env: { ...process.env, [WATCHER]: String(process.pid) },
-      })
-      check.once('exit', (_, signal) => {
-        if (signal === null && !controller.signal.aborted) printError(waitingText(named, before))
-      })
+      await child.check(() => controller.signal.aborted || printError(waitingText(named, before)))
       const changed = await nextChange(before, findAgain, controller.signal)
-      await terminate(check)
-      if (changed.length > 0) printError(`\nchanged: ${changed.map(relativePath).join(', ')}`)
+      if (changed.length === 0) break
+      await child.cancel()
+      printError(`\nchanged: ${changed.map(relativePath).join(', ')}`)
     }
   } finally {
+    await child.kill()
     for (const signal of SIGNALS) process.off(signal, end)
   }
   return EXIT.valid
@@ -114,13 +106,6 @@ async function nextChange(
     if (isStable && changed.length > 0) return changed
     last = now
   }
-}
-
-async function terminate(check: ChildProcess): Promise<void> {
-  if (check.exitCode !== null || check.signalCode !== null) return
-  const exited = once(check, 'exit')
-  check.kill()
-  await exited
 }
 
 const NAMES_MAX = 3

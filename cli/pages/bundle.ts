@@ -1,8 +1,10 @@
 /** Bundles a stepper and one suite into a self-contained script for pages. */
+
 import { existsSync, readFileSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import type { BuildFailure, Message, Metafile, OnResolveArgs, PluginBuild, TransformOptions } from 'esbuild'
+import { onReload } from '../../kernel/base/index.js'
 import { maskSource } from '../../kernel/base/secrets/index.js'
 import { exportPathOf, type ProtocolReference } from '../../runner/loading/index.js'
 import { OWN_FOLDER, PACKAGE, PARTS, relativeTo, warn } from '../../runner/platform/index.js'
@@ -26,6 +28,7 @@ const OUTPUT = {
 } satisfies TransformOptions
 
 const bundleCache = new Map<string, Promise<ModelScript>>()
+onReload(() => bundleCache.clear())
 
 /** Cached per suite. The script sets `faultlineModel` to a function that creates a stepper from a starting point. */
 export function bundleModel({ file, suite }: Pick<ProtocolReference, 'file' | 'suite'>): Promise<ModelScript> {

@@ -10,6 +10,7 @@ export { announce, type DeclaredKind, setLoadListener } from './load-listener.js
 export { firstIndexWhere } from './lookup.js'
 export { MinHeap } from './min-heap.js'
 export { findTypo, nearestName, noSuchName, shownNames, suggestName } from './nearest.js'
+export { forgetModels, onReload, preventReload } from './reload.js'
 export { quoteShellWord } from './shell.js'
 export { listText, textOrJson } from './text.js'
 export { ArgumentError, UsageError } from './usage-error.js'

@@ -1,8 +1,10 @@
 /** Loads the instrumented copy of a model. Whoever uses it must cope with its absence. */
+
 import { readdirSync, readFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { type FileNamer, type ProbeDetail, Probes } from '../../explore/analyses/causes/index.js'
+import { onReload } from '../../kernel/base/index.js'
 import { type AnyProtocol, isShipped, markShipped, protocolName } from '../../kernel/index.js'
 import type { AnyMachine } from '../../kernel/machine/index.js'
 import type { Suite } from '../../properties/index.js'
@@ -37,6 +39,7 @@ interface Copy extends Pick<InstrumentedModel, 'probes' | 'loaded'> {
 
 /** By detail and file. A thread evaluates each only once, like the original. */
 const copies = new Map<string, Promise<Copy | undefined>>()
+onReload(() => copies.clear())
 
 /** Whether the steps of a model are calls of handlers or actions in a file. Those of real code are not. */
 export function hasHandlerSource({ file, protocol }: Pick<LoadedModel, 'file' | 'protocol'>): boolean {

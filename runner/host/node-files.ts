@@ -35,9 +35,9 @@ export const nodeFiles: RunnerHost['files'] = {
     const ownFolder = fileURLToPath(OWN_FOLDER)
     const isUserFrame = (line: string): boolean =>
       /\.[cm]?[jt]sx?[:?]/.test(line) && !line.includes('node_modules') && !line.includes(ownFolder)
-    return (
-      error.stack?.split('\n').find(isUserFrame) ?? (error instanceof SyntaxError ? syntaxErrorIn(path) : undefined)
-    )
+    const frame = error.stack?.split('\n').find(isUserFrame)
+    if (frame !== undefined) return (await startLoader()).withoutReloadQuery(frame)
+    return error instanceof SyntaxError ? syntaxErrorIn(path) : undefined
   },
 }
 

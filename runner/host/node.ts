@@ -2,6 +2,7 @@
 import { totalmem } from 'node:os'
 import { setImmediate } from 'node:timers/promises'
 import type { Context, Script } from 'node:vm'
+import { preventReload } from '../../kernel/base/index.js'
 import { engineBytes } from '../platform/address-space.js'
 import { defaultWorkers } from '../platform/environment.js'
 import type { RunnerHost } from './host.js'
@@ -22,6 +23,10 @@ const threads: RunnerHost['threads'] = {
     caller.context.action = action
     try {
       return caller.script.runInContext(caller.context, { timeout: timeoutMs }) as T
+    } catch (error) {
+      // The interrupted code has skipped its `finally` blocks.
+      if ((error as NodeJS.ErrnoException | null)?.code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') preventReload()
+      throw error
     } finally {
       caller.context.action = undefined
     }

@@ -2,7 +2,7 @@
 
 import { resolve } from 'node:path'
 import { inspect } from 'node:util'
-import { shownNames, stringifyThrown } from '../../kernel/base/index.js'
+import { onReload, preventReload, shownNames, stringifyThrown } from '../../kernel/base/index.js'
 import { rememberEnvironment } from '../../kernel/base/secrets/index.js'
 import { formatWarning, installGuards, type ModelWarning } from '../../kernel/guards/index.js'
 import type { Suite } from '../../properties/index.js'
@@ -18,6 +18,7 @@ import { type ExportedModel, type ExportPath, findExportedSuites } from './expor
 import { findLoadWarnings } from './unchecked.js'
 
 const loaded = new Map<string, number>()
+onReload(() => loaded.clear())
 
 /** Returns the wall-clock time of a file's first import, comparable with `mtimeMs`; 0 if it was never imported. */
 export const loadedAt = (file: string | null): number => (file === null ? 0 : (loaded.get(resolve(file)) ?? 0))
@@ -61,6 +62,12 @@ interface ModelFile {
 }
 
 const loadedModels = new Map<string, ModelFile>()
+onReload(() => {
+  const suites = [...loadedModels.values()].flatMap(({ model }) => [...(model?.suites.values() ?? [])])
+  // Real code has servers, child processes and bundles, which end only with the thread.
+  if (suites.some(({ protocol }) => protocol.definition.runtime !== undefined)) preventReload()
+  loadedModels.clear()
+})
 
 async function loadModel(file: string): Promise<LoadedModel> {
   // Install the hooks first: a top-level alias such as `const { random } = Math` would otherwise bypass them.

@@ -1,5 +1,6 @@
 /** Entry point of the worker threads that run models. */
 import { workerData } from 'node:worker_threads'
+import { onReload } from '../../kernel/base/index.js'
 import { currentHost } from '../host/index.js'
 import { shippedSuites } from '../loading/shipped.js'
 import type { WorkerSetup } from '../workers/messages.js'
@@ -11,5 +12,9 @@ export async function startModelWorker(): Promise<void> {
   if (preload === 'loader') await currentHost().files.startLoader()
   else if (preload !== undefined) await shippedSuites(preload.shipped)
 
-  answerJobs(createModelJobHandler())
+  let handle = createModelJobHandler()
+  onReload(() => {
+    handle = createModelJobHandler()
+  })
+  answerJobs((job, context) => handle(job, context))
 }

@@ -14,6 +14,7 @@ import type { Answers, Job, ProgressOf, WorkerSetup } from './messages.js'
 import { resumptionKeyOf } from './resumption.js'
 import type { Stop } from './stop.js'
 import { ThreadExecutor } from './thread-executor.js'
+import { areThreadsKept, retireThread, takeWarmThread } from './warm-threads.js'
 
 export { WorkerLost } from './executor.js'
 
@@ -144,11 +145,16 @@ export class WorkerPool {
     }
   }
 
-  /** Terminates all workers, even inside user code. Unfinished jobs never settle. */
+  /** Terminates all workers, even inside user code, unless the process keeps them warm. Unfinished jobs never settle. */
   async close(): Promise<void> {
     this.#isClosed = true
     clearInterval(this.#growthTimer)
-    await Promise.all([...this.#idle, ...this.#busy].map((executor) => executor.close()))
+    const release = (executor: Executor): Promise<void> => {
+      if (!(areThreadsKept() && executor instanceof ThreadExecutor)) return executor.close()
+      this.finishEarly()
+      return retireThread(this.kind.script, executor)
+    }
+    await Promise.all([...this.#idle, ...this.#busy].map(release))
   }
 
   #growLater(): NodeJS.Timeout {
@@ -196,9 +202,12 @@ export class WorkerPool {
   }
 
   #start(preload?: WorkerSetup['preload']): Executor {
-    return this.#inProcess
-      ? new InlineExecutor(this.kind.loadHandler(), (job) => this.#shouldStop(job))
-      : new ThreadExecutor(this.kind.script, { finishEarly: this.#finishEarly, preload }, this.memoryLimitBytes)
+    if (this.#inProcess) return new InlineExecutor(this.kind.loadHandler(), (job) => this.#shouldStop(job))
+    const [{ script }, finishEarly] = [this.kind, this.#finishEarly]
+    return (
+      takeWarmThread(script)?.adopt(finishEarly) ??
+      new ThreadExecutor(script, { finishEarly, preload }, this.memoryLimitBytes)
+    )
   }
 
   #shouldStop(job: Job): boolean {

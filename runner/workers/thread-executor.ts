@@ -8,15 +8,16 @@ import { declareSecrets } from '../../kernel/base/secrets/index.js'
 import { ModelError } from '../../kernel/index.js'
 import { UsageError } from '../platform/errors.js'
 import { programUrl } from '../platform/package-paths.js'
+import type { ControlMessage, ResetReply } from './control.js'
 import { type Executor, type JobAnswer, type ProgressListener, WorkerLost } from './executor.js'
 import { createHeartbeat, STALL_MESSAGE, watchHeartbeat } from './heartbeat.js'
-import type { AnswerMessage, Job, RequestMessage, WireError, WorkerData, WorkerSetup } from './messages.js'
+import type { AnswerMessage, Job, WireError, WorkerData, WorkerSetup } from './messages.js'
 
 /** Most objects of a run die with it. A young generation above V8's 48 MB needs fewer collections and promotes less. */
 const YOUNG_GENERATION_MB = 96
 
-/** An idle thread may still be stuck, in a timer that the model has left behind. */
-const EXIT_TIMEOUT_MS = 2_000
+/** Even an idle thread may be stuck, in a timer that the model has left behind. */
+const REPLY_TIMEOUT_MS = 2_000
 
 interface RunningJob {
   readonly resolve: (answer: JobAnswer) => void
@@ -30,12 +31,12 @@ export class ThreadExecutor implements Executor {
   #running: RunningJob | undefined
   /** False while a job runs, since the thread then reads no message. */
   #canSaveCode = false
+  #onReset: ((obstacle: string | undefined) => void) | undefined
 
   constructor(script: string, setup: WorkerSetup, memoryLimitBytes: number | undefined) {
     const workerData: WorkerData = { ...setup, heartbeat: createHeartbeat() }
     this.#worker = new Worker(programUrl(script), {
       workerData,
-      stdout: true,
       resourceLimits:
         memoryLimitBytes === undefined
           ? { maxYoungGenerationSizeMb: YOUNG_GENERATION_MB }
@@ -43,10 +44,11 @@ export class ThreadExecutor implements Executor {
       // A worker that inherits this flag (from `node --input-type=module -e …`) refuses to load a file.
       ...(process.execArgv.some((flag) => flag.startsWith('--input-type')) && { execArgv: [] }),
     })
-    this.#worker.on('message', (message: AnswerMessage & { readonly secrets?: readonly string[] }) => {
+    this.#worker.on('message', (message: (AnswerMessage | ResetReply) & { readonly secrets?: readonly string[] }) => {
       // Some commands load the model only in a worker, and write the report in this thread.
       declareSecrets(message.secrets ?? [])
-      this.#receive(message)
+      if ('obstacle' in message) this.#onReset?.(message.obstacle ?? undefined)
+      else this.#receive(message)
     })
     this.#worker.on('error', (error) => this.#fail(error))
     this.#worker.on('exit', () => this.#fail(new Error('it exited without an error')))
@@ -62,19 +64,33 @@ export class ThreadExecutor implements Executor {
     const worker = this.#worker
     worker.ref()
     this.#canSaveCode = false
-    // Keep a model's output out of the results. Attached late, because the listener keeps the process alive.
-    if (worker.stdout.listenerCount('data') === 0)
-      worker.stdout.on('data', (chunk: Buffer) => process.stderr.write(chunk))
     return new Promise((resolve, reject) => {
       this.#running = { resolve, reject, onProgress }
       worker.postMessage(job)
     })
   }
 
+  /** Makes the thread forget its models, after its current job. Returns a reason if it must be replaced instead. */
+  async reset(): Promise<string | undefined> {
+    if (!this.isAlive) return 'it has ended'
+    const { promise, resolve } = Promise.withResolvers<string | undefined>()
+    const timer = setTimeout(resolve, REPLY_TIMEOUT_MS, 'it hangs')
+    this.#onReset = resolve
+    this.#worker.postMessage({ type: 'reset' } satisfies ControlMessage)
+    this.#worker.unref()
+    return promise.finally(() => clearTimeout(timer))
+  }
+
+  /** Gives a thread that has been reset the flag of its next pool. */
+  adopt(finishEarly: WorkerSetup['finishEarly']): this {
+    this.#worker.postMessage({ type: 'adopt', finishEarly } satisfies ControlMessage)
+    return this
+  }
+
   async close(): Promise<void> {
     if (this.isAlive && this.#canSaveCode) {
-      this.#worker.postMessage({ type: 'exit' } satisfies RequestMessage)
-      await once(this.#worker, 'exit', { signal: AbortSignal.timeout(EXIT_TIMEOUT_MS) }).catch(() => {})
+      this.#worker.postMessage({ type: 'exit' } satisfies ControlMessage)
+      await once(this.#worker, 'exit', { signal: AbortSignal.timeout(REPLY_TIMEOUT_MS) }).catch(() => {})
     }
     await this.#worker.terminate()
   }

@@ -2,6 +2,7 @@
  * Tests whether a counterexample depends on a field that a crash forgets, by making the field durable. It needs no source. The
  * result is advice, so the changed model must keep the other promises of its suite too.
  */
+import { onReload } from '../../../kernel/base/index.js'
 import type { AnyProtocol, SystemOptions } from '../../../kernel/index.js'
 import { type AnyProperty, isLiveness } from '../../../properties/index.js'
 import type { DurableFields, Trace } from '../../../traces/index.js'
@@ -20,7 +21,10 @@ interface Promises {
 type Candidate = Omit<DurableFields, 'runs'>
 
 /** The counterexamples of one target often have the same candidate. */
-const suiteRechecks = new WeakMap<AnyProtocol, Map<string, boolean>>()
+let suiteRechecks = new WeakMap<AnyProtocol, Map<string, boolean>>()
+onReload(() => {
+  suiteRechecks = new WeakMap()
+})
 
 /** `findPromises` is called only if some field removes the violation. */
 export function findDurableFields(

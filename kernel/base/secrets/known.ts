@@ -2,6 +2,7 @@
  * The secrets that this thread has come across. A value that has the name of a secret in one place may have no name in the
  * next, so it is remembered.
  */
+import { onReload } from '../reload.js'
 import { secretsInData, secretsInEnvironment, secretsInSource } from './detect.js'
 import { SecretFinder } from './finder.js'
 import { protocolNames } from './names.js'
@@ -11,6 +12,12 @@ const known = new Set<string>()
 let untaken: string[] = []
 let searchedEnvironment: Readonly<Record<string, string | undefined>> | undefined
 let cached: { readonly size: number; readonly finder: SecretFinder } | undefined
+onReload(() => {
+  known.clear()
+  untaken = []
+  searchedEnvironment = undefined
+  cached = undefined
+})
 
 export function declareSecrets(values: readonly string[]): void {
   for (const value of values) {

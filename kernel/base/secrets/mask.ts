@@ -4,6 +4,7 @@
  * Secrets are numbered in the order in which they are shown, which reveals nothing about them. For that order to be the same
  * with any number of workers, only code that writes a report may call `maskText`, `maskData` or `maskError`.
  */
+import { onReload } from '../reload.js'
 import { secretsInSource } from './detect.js'
 import type { SecretReplacer } from './finder.js'
 import { declareSecrets, knownSecretsFinder, rememberSecretsIn } from './known.js'
@@ -19,7 +20,9 @@ function numberedMasks(numbers: Map<string, number>): SecretReplacer {
   }
 }
 
-const reportMasks = numberedMasks(new Map())
+const reportNumbers = new Map<string, number>()
+const reportMasks = numberedMasks(reportNumbers)
+onReload(() => reportNumbers.clear())
 
 /** Copies only the parts that change. */
 export function mapStrings(value: unknown, change: (text: string) => string): unknown {

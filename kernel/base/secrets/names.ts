@@ -1,6 +1,8 @@
 /** The names that protocols give to nodes, messages and timers. No report masks them, even if a secret is spelled the same. */
+import { onReload } from '../reload.js'
 
 const names = new Set<string>()
+onReload(() => names.clear())
 
 export const protocolNames: ReadonlySet<string> = names
 

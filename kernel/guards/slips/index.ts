@@ -3,6 +3,8 @@ import type { Callee } from '../../user-code/location.js'
 import { guardState } from '../../user-code/scope.js'
 import type { Shape } from '../../user-code/shapes.js'
 
+export { hookIterators } from './iterator-hooks.js'
+export { hookSetOperations } from './native-hooks.js'
 export { watchNumberConversion } from './number-conversion.js'
 
 /** Returns a form of a lasting value that reports reads of missing members. */

@@ -2,6 +2,7 @@
 
 import type { SourceLocation } from '../../base/errors.js'
 import { ModelError } from '../../base/errors.js'
+import { onReload } from '../../base/reload.js'
 import { type ModelWarning, makeWarning } from '../diagnostics.js'
 import { displayPath, locationSuffix } from '../location.js'
 import { sourceHost } from '../source-host.js'
@@ -47,7 +48,9 @@ export class SourceFile {
   }
 }
 
+/** The tree of an unchanged file refers to those of its imports, so a reload drops it too. */
 const files = new Map<string, SourceFile>()
+onReload(() => files.clear())
 
 /** Returns undefined if there is no such file. */
 export function readSourceText(file: string): string | undefined {

@@ -1,4 +1,5 @@
 /** Finds the secrets in a model's files without running them, so that no report depends on who has loaded the model. */
+import { onReload } from '../../base/reload.js'
 import { rememberSecretsInSource } from '../../base/secrets/index.js'
 import { isToolSource } from '../location.js'
 import { declarationOf } from './declaration.js'
@@ -19,6 +20,7 @@ interface ScanOptions {
 }
 
 const scanned = new Set<string>()
+onReload(() => scanned.clear())
 
 const resolveRelative = (specifier: string, importer: string): string | undefined =>
   specifier.startsWith('.') ? findModuleFile(resolvePath(importer, specifier)) : undefined

@@ -9,6 +9,7 @@
 
 import { type Scheduler, schedulerNamed } from '../../../explore/index.js'
 import { DivergenceSampler, type DivergeRequest, type DivergeResult } from '../../../explore/random/sample/index.js'
+import { onReload } from '../../../kernel/base/index.js'
 import type { Budgets } from '../../../kernel/index.js'
 import { type Divergence, PairMismatch, type SideName } from '../../../traces/compare/index.js'
 import { protocolIn } from '../../loading/find-protocol.js'
@@ -51,6 +52,9 @@ export const isCompareJob = (job: { readonly type: string }): job is CompareJob 
 
 /** The sampler of the last pair, kept so that its later batches reuse the cached results of handlers. */
 let cachedDiverger: { readonly key: string; readonly diverger: DivergenceSampler } | undefined
+onReload(() => {
+  cachedDiverger = undefined
+})
 
 /** `shouldStop` ends shrinking with the best result so far. */
 export async function answerCompare(

@@ -1,8 +1,10 @@
 /** Lets `require` load a project's sources, and lets ES modules import those that load as CommonJS. */
+
 import { readFileSync } from 'node:fs'
 import Module, { createRequire } from 'node:module'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { isModuleNamespaceObject } from 'node:util/types'
+import { onReload } from '../../../kernel/base/index.js'
 import { ownImage } from '../../platform/image/index.js'
 import { expectNodeInternals } from '../../platform/node-internals.js'
 import { PACKAGE } from '../../platform/package-paths.js'
@@ -31,6 +33,7 @@ const RUNTIME_KEY = 'faultline.commonjs'
 const RUNTIME = `globalThis[Symbol.for('${RUNTIME_KEY}')]`
 
 const bindingUpdates: (() => void)[] = []
+onReload(() => bindingUpdates.splice(0))
 const runtime = {
   /** Loads a file for an ES module, and calls `bind` again whenever an exported variable may have changed. */
   load(file: string, entry: string, bind: (exports: unknown) => void): void {

@@ -1,6 +1,8 @@
 /** The compile rule for all of a user's code: each file is compiled with the options of its own tsconfig.json. */
+
 import { readFileSync } from 'node:fs'
 import type { Loader, TsconfigRaw } from 'esbuild'
+import { onReload } from '../../../kernel/base/index.js'
 import { CompileError, transformCode } from './esbuild.js'
 import { TYPESCRIPT_FILE } from './paths.js'
 import { compileWithTypeScript, findTypeScript } from './project-typescript.js'
@@ -25,6 +27,7 @@ const DECORATED = /\b__decorate(Class|Element)\(/
 const DECLARED_ENUM = /((?:^|[;}])[ \t]*(?:export\s+)?)declare(?=\s+const\s+enum\s+[\w$]+\s*\{)/gm
 
 const compiledFiles = new Map<string, Set<string>>()
+onReload(() => compiledFiles.clear())
 
 /**
  * Returns JavaScript with an inline source map. Import and export statements are kept; `export =` and `import =` become

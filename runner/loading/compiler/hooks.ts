@@ -2,6 +2,7 @@
  * Node's module hooks for a user's files, which may be anywhere on disk. An import of `faultline`, `immutable` or
  * `fast-check` that does not resolve falls back to Faultline's own copy.
  */
+
 import { readFileSync } from 'node:fs'
 import type {
   LoadFnOutput,
@@ -9,9 +10,11 @@ import type {
   RegisterHooksOptions,
   ResolveFnOutput,
   ResolveHookContext,
+  ResolveHookSync,
 } from 'node:module'
 import { dirname, isAbsolute } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
+import { onReload } from '../../../kernel/base/index.js'
 import { ownImage } from '../../platform/image/index.js'
 import { PACKAGE } from '../../platform/package-paths.js'
 import { isNativeScript, moduleFacade, toCommonJs } from './commonjs.js'
@@ -19,22 +22,20 @@ import { transformCode } from './esbuild.js'
 import { fitsNarrowFacade, imageFacade, NARROW_FACADE, PROPERTIES_ENTRY } from './image-facade.js'
 import { isCompiled, ModuleGraph, packageTypeOf } from './module-graph.js'
 import { isProjectFile, TYPESCRIPT_FILE } from './paths.js'
+import { urlOfDependency } from './reloadable-modules.js'
 import { PROVIDED_PACKAGES, resolveLocal } from './resolve.js'
 
 type Context = Partial<ResolveHookContext>
 
 export const threadGraph = new ModuleGraph(true)
+onReload(() => threadGraph.clear())
 
 /** The hooks for `module.registerHooks`. They also see `require`. */
 export const moduleHooks: RegisterHooksOptions = {
   resolve(specifier, context, next) {
-    if (!isImport(context)) return next(specifier, context)
-    const { parentURL } = context
-    try {
-      return resolveSource(specifier, context) ?? narrowed(next(specifier, context), specifier, parentURL)
-    } catch (error) {
-      return narrowed(next(...fallback(specifier, context, parentURL, error)), specifier, parentURL)
-    }
+    const found = isImport(context) ? resolveImport(specifier, context, next) : next(specifier, context)
+    const url = urlOfDependency(found.url, specifier, pathOf(context.parentURL))
+    return isImport(context) ? { ...found, url } : found
   },
   load: (url, context, next) => (isImport(context) ? loadSource(url, context) : loadForDeno(url)) ?? next(url, context),
 }
@@ -43,6 +44,15 @@ const isImport = ({ conditions = [] }: Context): boolean => [...conditions].incl
 
 const pathOf = (url: string | undefined): string | undefined =>
   url?.startsWith('file:') ? fileURLToPath(url) : undefined
+
+function resolveImport(specifier: string, context: Context, next: Parameters<ResolveHookSync>[2]): ResolveFnOutput {
+  const { parentURL } = context
+  try {
+    return resolveSource(specifier, context) ?? narrowed(next(specifier, context), specifier, parentURL)
+  } catch (error) {
+    return narrowed(next(...fallback(specifier, context, parentURL, error)), specifier, parentURL)
+  }
+}
 
 function resolveSource(specifier: string, { parentURL }: Context): ResolveFnOutput | undefined {
   const importer = pathOf(parentURL)

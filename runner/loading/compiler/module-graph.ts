@@ -45,6 +45,10 @@ export class ModuleGraph {
 
   constructor(private readonly keepNames: boolean) {}
 
+  clear(): void {
+    for (const cache of [this.#modules, this.#isModule, this.#resolved]) cache.clear()
+  }
+
   /** Throws `CompileError`. */
   compiled(file: string): CompiledModule {
     if (!this.#modules.has(file)) {

@@ -2,11 +2,13 @@
  * Compiles with the project's own TypeScript. `emitDecoratorMetadata` needs the types of imports, which esbuild does not
  * have. The command line is the only interface that all versions of TypeScript share.
  */
+
 import { spawnSync } from 'node:child_process'
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { dirname, isAbsolute, join, parse, relative, resolve } from 'node:path'
+import { onReload } from '../../../kernel/base/index.js'
 import { type Computed, cachedOnDisk } from './disk-cache.js'
 import { CompileError, withSourceMap } from './esbuild.js'
 import { isInNodeModules, readJsonObject, TYPESCRIPT_FILE } from './paths.js'
@@ -35,6 +37,7 @@ type Outputs = Readonly<Record<string, { readonly source: string; readonly code:
 
 /** By tsconfig.json. One run of tsc also compiles all that its root files import. */
 const outputs = new Map<string, Outputs>()
+onReload(() => outputs.clear())
 
 /**
  * Keeps the file's import and export statements. `importers` are compiled in the same run, because they are likely to

@@ -13,7 +13,10 @@ import { installRequireHooks, type ModuleExports, requireEntry } from './commonj
 import { moduleHooks, threadGraph } from './hooks.js'
 import { isCompiled } from './module-graph.js'
 import { readJsonObject } from './paths.js'
+import { urlOfModelModule } from './reloadable-modules.js'
 import { resolveLocal } from './resolve.js'
+
+export { withoutReloadQuery } from './reloadable-modules.js'
 
 let lacksImportHooks = false
 /** Jest loads the modules of a test itself, with its own transforms, and refuses hooks. */
@@ -52,7 +55,7 @@ export async function importSource(path: string): Promise<ModuleExports> {
   }
   let exports: ModuleExports
   try {
-    exports = await import(pathToFileURL(file).href)
+    exports = await import(urlOfModelModule(pathToFileURL(file).href))
   } catch (error) {
     if (error instanceof SyntaxError && error.message.includes("'immutable'")) expectSupportedImmutable(file)
     if (isLoadedByJest && (error as Error).name === 'SyntaxError')

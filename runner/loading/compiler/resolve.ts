@@ -1,6 +1,8 @@
 /** Resolves imports as TypeScript does: path aliases, omitted extensions, and `.js` for a `.ts` file. */
+
 import { realpathSync } from 'node:fs'
 import { dirname, isAbsolute, join, resolve } from 'node:path'
+import { onReload } from '../../../kernel/base/index.js'
 import { isRegularFile } from '../../platform/file-status.js'
 import { isProjectFile, readJsonObject, TYPESCRIPT_FILE } from './paths.js'
 import { type CompilerOptions, findTsconfig } from './tsconfig.js'
@@ -16,6 +18,7 @@ const EXTENSIONS = ['.ts', '.tsx', '.js', '.jsx', '.json', '.mts', '.cts', '.mjs
 
 /** Maps each project file to the entry file that first imported it, directly or indirectly. */
 const entries = new Map<string, string>()
+onReload(() => entries.clear())
 
 export const entryFileOf = (file: string): string => entries.get(file) ?? file
 
