@@ -135,6 +135,8 @@ export class CounterexamplePrinter {
   #drawn: string | undefined
   /** That run, until the notes below its diagram have been printed. */
   #unadvised: Trace | undefined
+  /** The length of the shortest run of that property that has been reported. */
+  #shortestSteps = 0
   #linesAfterDiagram = 0
   readonly #printed = new Set<string>()
   readonly #hasTable: boolean
@@ -171,6 +173,7 @@ export class CounterexamplePrinter {
     if (first === undefined || this.hasDrawn) return ''
     this.#drawn = first.names[0]!
     this.#unadvised = first.trace
+    this.#shortestSteps = first.trace.steps.length
     return this.#render(first.trace, found).diagram
   }
 
@@ -226,6 +229,7 @@ export class CounterexamplePrinter {
       ...(replay === undefined ? [] : [`again: ${replay}\n`]),
       ...(replay === undefined || !hasRoom ? [] : this.#explainLine(first.trace, found, files)),
       ...(recheck === undefined ? [] : [`only this configuration: ${recheck}\n`]),
+      ...this.#shorterRunLine(found, files),
       ...listed.map((run) => otherRunLine(run, titles(run.names), files)),
       ...(known.length === 0 ? [] : [`Expected without the bug, too: violations of ${titles(known)}.\n`]),
     ]
@@ -245,6 +249,15 @@ export class CounterexamplePrinter {
     this.#linesAfterDiagram += lineCount(text)
     const other = text !== '' && isVerbose() ? found.blame?.otherTrace : undefined
     return other === undefined ? text : `${text}\n${renderTrace(other, this.style.render)}`
+  }
+
+  /** A costly search for a shorter run follows the diagram, and its result takes the place of the drawn trace. */
+  #shorterRunLine({ counterexamples }: TargetFindings, files: Files): string[] {
+    const { length } = counterexamples.get(this.#drawn!)!.steps
+    if (length >= this.#shortestSteps) return []
+    this.#shortestSteps = length
+    const replay = replayHint([this.#drawn!], files)
+    return [`A shorter run has ${count(length, 'step')}${replay === undefined ? '.' : `: ${replay}`}\n`]
   }
 
   #reservedLines({ target, properties, counterexamples }: TargetFindings): number {

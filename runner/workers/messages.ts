@@ -20,6 +20,8 @@ export interface CounterexampleRequest {
   readonly proofStates: number
   /** Number of threads for that search. */
   readonly workers: number
+  /** Set if the trace is to be printed at once, so that the searches get only a small budget. */
+  readonly isPrompt?: boolean
 }
 
 export interface AssertionRequest {
@@ -145,7 +147,8 @@ export interface Answers {
   guided: GuidedResult
   /** The index of a run, by the liveness property that its continuation violates. */
   lassos: LassoResult
-  counterexample: Trace
+  /** `mayBeShortened` is set if a prompt request has cut its searches short. */
+  counterexample: Trace & { readonly mayBeShortened?: true }
   /** Null if the steps do not reproduce the failure. */
   assertion: Trace | null
   witness: Trace | null

@@ -7,6 +7,9 @@
  * It runs beside the bounded search, and again after each later group of searches. `reportViolations` follows each
  * time, so that a counterexample is printed without waiting for the more expensive searches. It also runs after an
  * error, since what was found before is still reported.
+ *
+ * If the user is waiting for a counterexample, its searches for a shorter run get only a small budget. If that was too little,
+ * `shortenReported` gives them the whole one, once the counterexample is printed.
  */
 
 import { errorFact, type StallFact, type WitnessFact } from '../../../explore/verdicts/ledger/index.js'
@@ -23,6 +26,7 @@ import { findTitle, propertyTitle, type Trace } from '../../../traces/index.js'
 import { count } from '../../../traces/render/index.js'
 import { configName } from '../../loading/targets.js'
 import { announceFinding } from '../../platform/activity/index.js'
+import { optionalPart } from '../../platform/optional-part.js'
 import { contractFirst } from '../../summary/index.js'
 import { awaitJob, SHRINK_GRACE } from '../../workers/deadline.js'
 import type { SharedPhase, SharedState } from '../check-state.js'
@@ -39,6 +43,14 @@ const FIRST_PROOF_STATES = 20_000
 
 /** The shrinking that has started, by property and run. `report.ts` starts some while the runs continue, and none is done twice. */
 const shrinkingOf = phaseMemory(() => new Map<string, Promise<void>>())
+
+/** The counterexamples whose searches were cut short, each with the function that continues them. */
+const postponedOf = phaseMemory((): (() => Promise<void>)[] => [])
+
+/** Adds the shorter traces to the ledger, where they take the place of the reported ones. */
+export async function shortenReported(state: SharedState): Promise<void> {
+  for (const shorten of postponedOf(state).splice(0)) await shorten()
+}
 
 export const shrinkFindings = (isShrunk = (_property: string): boolean => true): SharedPhase => ({
   isMandatory: true,
@@ -104,11 +116,13 @@ export function shrinkFinding(state: SharedState, property: CheckedProperty, wor
 }
 
 async function shrink(
-  { inputs: { pool, stop, isFoundElsewhere, showsPropertyOnce }, target: checked, wire, plan, ledger }: SharedState,
+  state: SharedState,
   fact: WitnessFact | StallFact,
   verdict: CheckedProperty,
   workers: number,
 ): Promise<void> {
+  const { target: checked, wire, plan, ledger } = state
+  const { pool, stop, isFoundElsewhere, showsPropertyOnce, onViolations } = state.inputs
   const { property, origin, path } = fact
   const run = path ?? origin.run
   if (run === undefined) return
@@ -124,22 +138,38 @@ async function shrink(
   const title = findTitle(checked.suite.properties, property)
   const found = `found: ${checked.name} (${configName(checked)}) violates '${title}'. Shrinking it; Ctrl-C prints it as it is`
   const announcements = isUnexpected ? [announceFinding(found)] : []
-  const job = pool.run({ type: 'counterexample', target, request }, (unproved) => {
-    if (isUnexpected && trace === undefined) announcements.push(announceFinding(explanationOf(unproved)))
+  const isPrompt = isUnexpected && onViolations !== undefined
+  let mayBeShortened: boolean | undefined
+  const first = isPrompt ? { ...request, isPrompt } : request
+  const job = pool.run({ type: 'counterexample', target, request: first }, (unproved) => {
+    if (isUnexpected && trace === undefined) announcements.push(announceFinding(findingText(unproved)))
     trace = unproved
   })
   try {
     const result = await awaitJob(pool, job, stop, SHRINK_GRACE)
-    if ('answer' in result) trace = result.answer
+    if ('answer' in result) ({ mayBeShortened, ...trace } = result.answer)
   } catch (error) {
     ledger.add(errorFact(error))
   }
   for (const withdraw of announcements) withdraw()
-  if (trace !== undefined && fact.firstFound) trace = { ...trace, origin: { ...trace.origin, ...fact.firstFound } }
-  ledger.add({ ...fact, trace })
+  const shown = trace && withFirstOrigin(trace, fact)
+  ledger.add({ ...fact, trace: shown })
+  if (!mayBeShortened) return
+  postponedOf(state).push(async () => {
+    // A trial of assumptions may have replaced the counterexample.
+    if (ledger.finding(verdict)?.trace !== shown || stop.reason() !== undefined) return
+    state.announce('search for a shorter counterexample')
+    const job = pool.run({ type: 'counterexample', target, request })
+    const result = await optionalPart('the search for a shorter counterexample', awaitJob(pool, job, stop))
+    if (result !== undefined && 'answer' in result && result.answer.steps.length < shown!.steps.length)
+      ledger.add({ ...fact, trace: withFirstOrigin(result.answer, fact) })
+  })
 }
 
-const explanationOf = (trace: Trace): string =>
+const withFirstOrigin = (trace: Trace, { firstFound }: WitnessFact | StallFact): Trace =>
+  firstFound ? { ...trace, origin: { ...trace.origin, ...firstFound } } : trace
+
+export const findingText = (trace: Trace): string =>
   [
     `found: '${propertyTitle(trace.property)}' fails after ${trace.steps.length} steps`,
     ...sentencesOf(trace).map(({ parts }) => `  ${partsToProse(parts)}`),
