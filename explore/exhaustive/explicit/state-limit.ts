@@ -24,6 +24,8 @@ export interface WorkCounts {
   countValueWork?(): number
   /** The most messages that were in flight in an expanded state. */
   countInFlightMax?(): number
+  /** Whether a property has read them. */
+  listsNetwork?(): boolean
 }
 
 export interface SearchSize {
@@ -44,12 +46,18 @@ const NARROWING = { width: 0.9, limits: 1.5 }
  * reserve is for the start of a search, where nearly every step needs a call.
  */
 const ALLOWANCE = { calls: 10, sizeWork: 1, reserveStates: 20_000 }
-/** Visiting this many messages in flight takes as long as finding an ordinary state. */
-const MESSAGES_PER_STATE = 1_000
+/** Visiting this many messages in flight takes as long as finding an ordinary state. So does listing far fewer for a property. */
+const MESSAGES_PER_STATE = { visited: 1_000, listed: 25 }
+/** The time of an ordinary state allows for listing this many. */
+const ORDINARY_IN_FLIGHT_MAX = 128
 
 /** The work that large states have added to a search, in ordinary states. */
-export const sizeWorkOf = (states: number, counts: WorkCounts): number =>
-  (states * (counts.countInFlightMax?.() ?? 0)) / MESSAGES_PER_STATE + (counts.countValueWork?.() ?? 0)
+export function sizeWorkOf(states: number, counts: WorkCounts): number {
+  const inFlight = counts.countInFlightMax?.() ?? 0
+  const listed = inFlight > ORDINARY_IN_FLIGHT_MAX && counts.listsNetwork?.() ? inFlight - ORDINARY_IN_FLIGHT_MAX : 0
+  const perState = inFlight / MESSAGES_PER_STATE.visited + listed / MESSAGES_PER_STATE.listed
+  return states * perState + (counts.countValueWork?.() ?? 0)
+}
 
 function isOverBudget(budget: number, { states }: SearchSize, calls: number, counts: WorkCounts): boolean {
   const paid = budget + ALLOWANCE.reserveStates

@@ -166,6 +166,11 @@ export class MachineInstance implements ModelInstance {
     return improveEncoding(this.rows.system.layout, states)
   }
 
+  countValueWork(): number {
+    const fields = this.rows.system.layout.variables.flatMap((variable) => variable.fields)
+    return fields.reduce((sum, field) => sum + (field.sizeWork?.() ?? 0), 0)
+  }
+
   liftWideWorkLimit(): void {
     this.rows.system.results.wideWorkLeft = Infinity
   }

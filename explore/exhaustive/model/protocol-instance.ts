@@ -148,6 +148,10 @@ export class ProtocolInstance implements ModelInstance {
     return this.rows.engine.wasm.inFlightMax()
   }
 
+  listsNetwork(): boolean {
+    return this.properties.some((property) => !isLiveness(property) && this.monitor.readsNetwork(property))
+  }
+
   /** Each search has a new system, so the count ignores what a worker has cached of the programs. O(reactions). */
   countProgramSteps(): number {
     const { cluster, locals, reactions } = this.rows.system
