@@ -1,7 +1,7 @@
 /** `faultline run`: draws a run of a model, which needs no properties, or writes several as traces. */
 import { dirname } from 'node:path'
 import { commandForTarget } from '../../runner/check/wording/index.js'
-import { modelOf } from '../../runner/counterexamples/index.js'
+import { protocolOfTrace } from '../../runner/counterexamples/index.js'
 import { configName } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { EXIT, faultlineCommand, shellCommand, writeText } from '../../runner/platform/index.js'
@@ -25,7 +25,7 @@ export async function runCommand(word: string, flags: Flags, pool: WorkerPool): 
   const { html } = flags
   if (html !== undefined && first !== undefined) {
     // The page runs the model again, in this thread.
-    await modelOf(first.trace, html, undefined)
+    await protocolOfTrace(first.trace, html, undefined)
     writeText(html, await withMutedHandlers(() => pageOfTrace(withLogs(first.trace, logs), html, flags)))
   }
   if (flags.json) printJson(runsJson(outcome), { ...flags, isExact: true })

@@ -1,6 +1,7 @@
 /** Selects the targets of a check for which its report suggests more faults, and tries those. */
 import type { CheckContext, TargetOutcome } from '../check/index.js'
 import type { CheckedSetting, FailingFaults } from '../check/wording/unchecked.js'
+import { hasThrown } from '../counterexamples/assertions.js'
 import type { Target } from '../loading/targets.js'
 import type { WorkerPool } from '../workers/index.js'
 import { findFailingFaults } from './fault-trial.js'
@@ -26,9 +27,9 @@ export function trySuggestedFaults(
     const own = outcomes.filter(({ target }) => targets.includes(target) && target.caughtBy === null)
     return isWholeSuite ? [own] : own.map((outcome) => [outcome])
   })
-  // After a stop, the user is waiting for the report.
-  const isFinished = ({ error, interrupted }: TargetOutcome): boolean =>
-    error === undefined && interrupted === undefined
+  // After a stop, the user is waiting for the report. A model that throws anyway says nothing about further faults.
+  const isFinished = (outcome: TargetOutcome): boolean =>
+    outcome.error === undefined && outcome.interrupted === undefined && !hasThrown(outcome)
   const finished = suites.filter((own) => own.length > 0 && own.every(isFinished))
   return findFailingFaults(
     pool,

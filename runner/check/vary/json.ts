@@ -58,8 +58,10 @@ function variedJson(outcome: VaryOutcome, context: VaryContext): VariedOutput {
   }
 }
 
-const causeOf = ({ result: { error, verdicts } }: ScenarioFailure): { property: string } | { error: string } =>
-  error === undefined ? { property: verdicts.find(isUnexpected)!.name } : { error }
+function causeOf({ result: { error, verdicts }, outcome }: ScenarioFailure): { property: string } | { error: string } {
+  const violated = [...verdicts, ...(outcome?.properties ?? [])].find(isUnexpected)
+  return violated === undefined ? { error: error! } : { property: violated.name }
+}
 
 function reproducingOptions(
   { result }: ScenarioFailure,

@@ -13,6 +13,7 @@ import {
   summariseScenarios,
 } from '../../../explore/vary/index.js'
 import { isSafety } from '../../../kernel/base/property-kinds/index.js'
+import { assertionsPlaceholder } from '../../../properties/internal.js'
 import { baseOfProperty, isInheritedByChangedCode } from '../../../properties/kinds/origin/index.js'
 import type { EffectWatch } from '../../change/index.js'
 import type { ChangeEffect } from '../../change/result.js'
@@ -33,7 +34,7 @@ import type { VaryPlan, VaryTarget } from './plan.js'
 export interface ScenarioFailure extends ShrunkScenario {
   /** The number of the scenario that failed, from 0. */
   readonly index: number
-  /** The ordinary check of the violating run. Absent for a model error, and after a stop. */
+  /** The ordinary check of the violating run. Absent after a stop, and for an error that is no violation, as an exception in a step is. */
   readonly outcome?: TargetOutcome | undefined
 }
 
@@ -107,7 +108,10 @@ export async function varyScenarios(
     ...(generated && { generatedWorkload: { ...generated, standing: 'legal' as const } }),
   }
   const outcome = await reproduce(context, counted, plan.reproduction.sampling, shrunk.result)
-  return { target, summary, failure: { ...shrunk, index, outcome } }
+  if (outcome === undefined || shrunk.result.error === undefined)
+    return { target, summary, failure: { ...shrunk, index, outcome } }
+  const { reason: _, ...counts } = summary
+  return { target, summary: { ...counts, verdict: 'invalid' }, failure: { ...shrunk, index, outcome } }
 }
 
 /** Checks a failure with a mixed workload like that of a world, which leaves it `unknown`. */
@@ -131,13 +135,21 @@ async function reproduce(
   { checkWorld, stop }: WorldContext,
   varied: VaryTarget,
   oneRun: SamplingPlan,
-  { scenario: { faults }, seed, verdicts }: ScenarioResult,
+  { scenario: { faults }, seed, runs, verdicts }: ScenarioResult,
 ): Promise<TargetOutcome | undefined> {
+  if (stop.reason() !== undefined) return undefined
   const violated = verdicts.find(isUnexpected)
-  if (violated === undefined || stop.reason() !== undefined) return undefined
+  const plan = { ...oneRun, seed, faults, goal: { ...oneRun.goal, isSurvey: false } }
+  if (violated === undefined) {
+    // The run in which the model threw is not known, so all are repeated. No property may end them early.
+    const outcome = await checkWorld(
+      { ...varied, properties: [assertionsPlaceholder] },
+      { ...plan, start: 0, runs },
+      false,
+    )
+    return outcome.properties.some(isUnexpected) ? outcome : undefined
+  }
   const properties = varied.properties.filter(({ name }) => name === violated.name)
-  const target = { ...varied, properties }
-  const plan = { ...oneRun, seed, start: violated.run!, faults, goal: { ...oneRun.goal, isSurvey: false } }
-  const outcome = await checkWorld(target, plan, false)
+  const outcome = await checkWorld({ ...varied, properties }, { ...plan, start: violated.run! }, false)
   return outcome.counterexamples.size > 0 ? outcome : undefined
 }

@@ -15,14 +15,16 @@ import type { VaryOutcome } from './scenarios.js'
 export function summariseVary(outcomes: readonly VaryOutcome[], context: CheckContext): RunSummary {
   const results = outcomes.map((outcome) => {
     const { target, summary, failure } = outcome
-    const error = failure?.result.error
+    // An exception in a step has become a counterexample.
+    const error = failure?.outcome === undefined ? failure?.result.error : undefined
+    const verdicts = failure?.result.error === undefined ? failure?.result.verdicts : failure.outcome?.properties
     return {
       target,
       label: target.name,
       verdict: summary.verdict,
       asExpected: isVariedAsExpected(outcome),
       // Each scenario has verdicts of its own, so only those of the failure are named.
-      properties: failure?.result.verdicts.filter(isUnexpected) ?? [],
+      properties: verdicts?.filter(isUnexpected) ?? [],
       evidence: {
         passes: summary.properties.filter(({ status }) => status !== 'skipped').length,
         proofs: 0,
@@ -43,6 +45,8 @@ export function summariseVary(outcomes: readonly VaryOutcome[], context: CheckCo
 export function isVariedAsExpected({ target: { caughtBy }, summary, failure }: VaryOutcome): boolean | null {
   const isUnchecked =
     caughtBy !== null && !summary.properties.some(({ name, status }) => name === caughtBy && status !== 'skipped')
-  if (failure?.result.error !== undefined || summary.verdict === 'unknown' || isUnchecked) return null
+  // A step that fails is not how a planted bug should be caught.
+  if (failure?.result.error !== undefined) return failure.outcome === undefined ? null : false
+  if (summary.verdict === 'unknown' || isUnchecked) return null
   return summary.verdict === (caughtBy === null ? 'valid' : 'invalid')
 }

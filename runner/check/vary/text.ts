@@ -18,7 +18,9 @@ export function scenarioCountsText({ counts }: ScenarioSummary): string {
   return `${count(counts.generated, 'scenario')}${listed.length === 0 ? '' : `: ${listed.join(', ')}`}`
 }
 
-export function scenarioFailureText({ index, shrinks, result: { error } }: ScenarioFailure): string {
+export function scenarioFailureText({ index, shrinks, result, outcome }: ScenarioFailure): string {
+  // A counterexample says more than the message of its exception.
+  const error = outcome === undefined ? result.error : undefined
   const shrunk = shrinks === 0 ? '' : `, and was shrunk in ${count(shrinks, 'step')}`
   return `Scenario ${index} failed${shrunk}${error === undefined ? '.' : `: ${error}`}`
 }

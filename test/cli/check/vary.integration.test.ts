@@ -33,13 +33,13 @@ test('the report is the same for any number of workers', { tags: ['long'] }, asy
   expect(three).toMatchObject({ code: 1, stdout: one.stdout })
 })
 
-test('the exit code is 0 with expected violations, 2 without evidence, and 254 if the model throws', async () => {
+test('the exit code is 0 with expected violations, 2 without evidence, and 1 if a handler throws', async () => {
   const run = (suite: string) => quickly(['check', target(suite), ...EFFORT])
   expect(await run('correct')).toMatchObject({ code: 0 })
   expect(await run('rejecting')).toMatchObject({ code: 2, stdout: expect.stringMatching(/40 rejected[\s\S]*got -1/) })
   expect(await run('throwing')).toMatchObject({
-    code: 254,
-    stdout: expect.stringMatching(/overflows[\s\S]*reproduce: /),
+    code: 1,
+    stdout: expect.stringMatching(/VIOLATED: no exceptions.*overflows.*reproduce: /s),
   })
 })
 

@@ -124,7 +124,7 @@ export const counter = variables(() => ({ n: anyValue() })).machine({
 
 test('a simulated service logs each request once, although its memory stays the same', async () => {
   const program = fileWith(
-    "export const echo = () => ({ say({ value }) { console.log('heard', value); return value } })",
+    "export const echo = () => ({ say(value) { console.log('heard', value); return value } })",
     'echo.mjs',
   )
   const file = fileWith(
