@@ -110,7 +110,7 @@ export function findingText(property: Property, outcome: ExhaustOutcome, said?: 
 
 function violatedText(property: Property, { report, counterexamples }: ExhaustOutcome): string {
   const { name, kind, verdict, reason, length } = property
-  if (isReachability({ kind })) return `violated, ${reason}`
+  if (isReachability({ kind })) return `violated, ${reason}${higherBoundText(property, report)}`
   const trace = counterexamples.get(name)
   if (trace?.verdict === 'unknown') return 'violated and makes no progress in another run'
   if (isLiveness({ kind }) || trace?.lasso !== undefined) return `violated in ${lassoText(trace, length!)}`
@@ -119,6 +119,12 @@ function violatedText(property: Property, { report, counterexamples }: ExhaustOu
     return `violated in ${count(length!, 'step')} (found from the script '${property.fromScript}')${threw}`
   const isShortest = report?.order === 'breadth-first' && (trace === undefined || trace.minimality === 'shortest')
   return `violated in ${count(trace?.steps.length ?? length!, 'step')}${isShortest ? ' (the shortest)' : ''}${threw}`
+}
+
+/** A bound only keeps the search small, so what lies beyond it is no fault of the design. */
+function higherBoundText({ expected, length }: Property, report: SearchReport | undefined): string {
+  const isBounded = expected === 'holds' && length === undefined && (report?.budgetsSpent.timeout ?? 0) > 0
+  return isBounded ? `; it may need more than ${count(report!.budgets.timeout, 'timeout')}, which check tries` : ''
 }
 
 /** Example: `4 steps, of which the last 2 repeat forever`. */

@@ -64,6 +64,11 @@ describe('what happens only with far bounds', () => {
     expect(targets[0].properties[1]).toMatchObject({ verdict: 'valid', reachedWith: { timeout: 6 } })
   })
 
+  test('is beyond exhaust, which names the bound', async () => {
+    const { stdout } = await quickly(`exhaust ${STALLS}/mayFail --workers 1`, { cwd: folder() })
+    expect(oneLine(stdout)).toMatch(/not reached: .*; it may need more than \d+ timeouts?, which check tries/)
+  })
+
   test('changes a field, which then gets no warning', async () => {
     expect((await check('readsLateField')).stdout).not.toContain('lost update')
     expect((await check('readsLateField', '--bounds {"timeout":2}')).stdout).toContain('lost update')
