@@ -1,6 +1,6 @@
 /** A counterexample together with its design, and the two things that are asked of a change to that design. */
 import { isLiveness, isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
-import { type AnyProtocol, System, type SystemOptions } from '../../../kernel/index.js'
+import { type AnyProtocol, modelKind, System, type SystemOptions } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { shrinkRun, systemOptionsOf, type Trace, unshrunkScenarioOf } from '../../../traces/index.js'
 import { reductionsFor } from '../../exhaustive/declared.js'
@@ -77,7 +77,9 @@ export class Failure {
     const conditions = conditionsOf(trace, given, cluster.declaredHorizon ?? 0)
     return unlessBroken(() => {
       const { protocol, property } = judged(altered ?? this.options.protocol)
-      const limits = { batchRuns: BATCH_RUNS, workMax: share * effort.runWork, mayHappen, keepsCounterexamples: true }
+      // A machine has no rollouts, so its runs get their work.
+      const runWork = effort.runWork + (modelKind(protocol).hasNetwork ? 0 : effort.rolloutWork)
+      const limits = { batchRuns: BATCH_RUNS, workMax: share * runWork, mayHappen, keepsCounterexamples: true }
       const reductions = mayHappen === undefined ? reductionsFor([property], undefined) : {}
       const trial = new Trial(protocol, [property], {
         ...conditions,
@@ -88,7 +90,7 @@ export class Failure {
         shouldStop,
       })
       const { isViolated, hasStall, searched } = trial.recheck(property, {
-        runs: isLiveness(property) ? BATCH_RUNS : effort.runs,
+        runs: BATCH_RUNS,
         continuations: CONTINUATIONS,
         rolloutWork: share * effort.rolloutWork,
         ...(effort.states > 0 && {
@@ -97,10 +99,12 @@ export class Failure {
       })
       const isCut = searched !== undefined && searched.report.end === 'states'
       this.spent += isCut ? share : (searched?.bound.states ?? 0) / Math.max(1, effort.states)
-      if (isViolated) return trial.counterexample(property)
       const isComplete = searched?.bound.complete === true
+      // Further runs come last, since a proof makes them needless.
+      const rest = isViolated || isComplete ? undefined : trial.recheck(property, { runs: effort.runs })
+      if (isViolated || rest?.isViolated) return trial.counterexample(property)
       const verdicts = [searched?.verdict, ...(isComplete ? [] : [trial.sampledVerdict(property)])]
-      if (hasStall || !verdicts.some((each) => each?.verdict === 'valid')) return undefined
+      if (hasStall || rest?.hasStall || !verdicts.some((each) => each?.verdict === 'valid')) return undefined
       const work = { runs: trial.findings.runs, states: searched?.bound.states ?? 0 }
       // A search does not judge every tick of a leap.
       const isProved = isComplete && searched.bound.upTo === undefined && !('leaps' in conditions.system)

@@ -32,8 +32,8 @@ export interface BlameRequest {
   readonly save: (target: Target, trace: Trace) => string | undefined
 }
 
-/** Together, the searches must add little to a check that fails at once. */
-const EFFORT: ShortEffort = { runs: 100, runWork: 1_000, rolloutWork: 4_000, states: 50_000, calls: 1_500 }
+/** Together, the searches must add little to a check that fails at once. Rollouts find the most for their work. */
+const EFFORT: ShortEffort = { runs: 100, runWork: 300, rolloutWork: 5_000, states: 10_000, calls: 1_000 }
 
 export async function addBlame<Outcome extends Violations>(
   runner: JobRunner,

@@ -48,13 +48,17 @@ function otherRunNote({ change, length, takes, trace }: NonNullable<BlameOutput[
   }
 }
 
-/** All changes of one result are of the same type. */
-const changesText = (repairs: BlameOutput['repairs']): string =>
-  repairs
-    .map(({ change }, i) =>
-      i === 0 ? changeText(change) : changeText(change).replace(/^(undoing your change|setting) /, ''),
-    )
-    .join(' or ')
+/** All changes of one result are of the same type, so the verb is said once, and so is a field that has several values. */
+function changesText(repairs: BlameOutput['repairs']): string {
+  const texts = repairs.map(({ change }, i) => {
+    const before = repairs[i - 1]?.change
+    if (before === undefined || change.type === 'durable') return changeText(change)
+    if (change.type === 'undo') return `to ${change.entry}`
+    const isSameField = before.type === 'setting' && before.field === change.field
+    return `${isSameField ? '' : `${change.field} `}to ${valueLiteral(change.value)}`
+  })
+  return texts.join(' or ')
+}
 
 function changeText(change: DesignChange): string {
   switch (change.type) {
