@@ -203,8 +203,6 @@ export interface WorkerData extends WorkerSetup {
   readonly heartbeat: Int32Array
 }
 
-export type RequestMessage = Job | { readonly type: 'exit' }
-
 export type AnswerMessage =
   | { readonly progress: ProgressByJob[keyof ProgressByJob] }
   /** With `hasUnsavedCode`, the thread should be told to `exit` rather than be terminated, so that it saves its bytecode. */
