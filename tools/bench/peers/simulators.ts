@@ -12,9 +12,9 @@ import { type Instance, instanceOf, SPECIFICATIONS, withModels } from './specifi
 import { findTlc, runTlc, type Tlc } from './tlc.js'
 
 const DEPTH = 50
-const RUNS = 3_000
+const RUNS = 2_000
 /** The peers stop after this many runs without finding the bug, which is an error. */
-const BUG_RUNS_MAX = 100_000
+const BUG_RUNS_MAX = 1_000_000
 const SEEDS = [1, 2, 3]
 const TLC_VIOLATION = 'Invariant Safe is violated'
 const QUINT_VIOLATION = '[violation]'
@@ -70,7 +70,7 @@ function measureBug(peers: Peers, instance: Instance, seed: number): Figures {
 }
 
 function secondsUntilBug(check: readonly string[], folder: string): number {
-  const seconds = secondsUntilCounterexample(check, folder)
+  const seconds = secondsUntilCounterexample([...check, '--bail'], folder)
   if (seconds < WAIT_SECONDS_MAX) return seconds
   throw new Error(`expected a counterexample from ${check.join(' ')}, got none in ${WAIT_SECONDS_MAX} s`)
 }
@@ -158,8 +158,8 @@ export function compareBugs(): void {
       medianFigures(SEEDS.map((seed) => measureBug(peers, instanceOf(specification, 'full', true), seed))),
     )
     const about =
-      `${UNTIL_PRINTED} The specifications are those of the large searches, each with a bug. Faultline does a default ` +
-      `\`check\`, and the peers do random runs of at most ${DEPTH} steps.`
+      `${UNTIL_PRINTED} The specifications are those of the large searches, each with a bug. Faultline runs ` +
+      `\`check --bail\`, and the peers do random runs of at most ${DEPTH} steps.`
     return { about, measures: [{ name: 'until printed', unit: 's CPU', figures }] }
   })
 }
