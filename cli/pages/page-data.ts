@@ -50,7 +50,7 @@ export function fullReport(trace: Trace, property: AnyProperty, hasSource = true
 }
 
 export function machinePageOf(file: MachineTraceFile): MachinePage {
-  const { machine, property, config, steps, why, lasso, minimality, searched, origin } = file
+  const { machine, property, config, steps, lasso, minimality, searched, origin } = file
   const last = steps.length - 1
   return {
     kind: 'machine',
@@ -70,7 +70,7 @@ export function machinePageOf(file: MachineTraceFile): MachinePage {
           ]
         : originPhrases(file)),
     ],
-    why: origin?.script ? sentencesOf(file).map(({ parts }) => partsToProse(parts)) : why,
+    why: sentencesOf(file).map(({ parts }) => partsToProse(parts)),
     steps,
     ...(lasso === undefined ? {} : { lasso }),
   }

@@ -17,8 +17,12 @@ function examples() {
     ]),
   )
   return [['../README.md', 'Payments'], ...pages].flatMap(([page, title]) => {
-    const source = /^```ts playground\n([\s\S]*?)^```$/m.exec(read(`../../docs/${page}`))?.[1]
-    return source === undefined ? [] : [{ title, source }]
+    const blocks = read(`../../docs/${page}`).matchAll(/^```ts playground\n(\/\/ (\S+)\.ts\n[\s\S]*?)^```$/gm)
+    return [...blocks].map(([, source, file], i) => {
+      // A page of the tour is named after its first model, and a topic is not.
+      const isNamedByPage = i === 0 && !page.startsWith('topics/')
+      return { title: isNamedByPage ? title : file[0].toUpperCase() + file.slice(1).replaceAll('-', ' '), source }
+    })
   })
 }
 

@@ -31,6 +31,8 @@ export interface Counterexample {
   readonly data: string
   /** The page's exports, as JSON in gzip and base64. */
   readonly exports: string
+  /** The source of its handlers, as JSON in gzip and base64. Empty if that is not known. */
+  readonly sources: string
   /** For each step, what it executed in the model. */
   readonly code: readonly (StepCode | null)[]
   readonly hasStepper: boolean

@@ -48,7 +48,7 @@ function modelOf(page: string, fences: readonly Tokens.Code[]): TourModel {
   return { page, file, source, fixed, counterexample: texts[1]!, proof: texts.at(-1)! }
 }
 
-/** Returns the first model of each page, which opens in the playground, in alphabetical order. */
+/** Returns the first model of each page, in alphabetical order. */
 export const tourModels = (): TourModel[] => modelsOfPages().map(([first]) => first!)
 
 /** Returns the further models of the pages, which have no figure. */
@@ -56,7 +56,7 @@ export const furtherModels = (): TourModel[] => modelsOfPages().flatMap((models)
 
 function modelsOf(page: string): TourModel[] {
   const fences = fencesOf(page)
-  const starts = [...fences.keys()].filter((i) => i === 0 || fences[i]!.lang === 'ts')
+  const starts = [...fences.keys()].filter((i) => /^ts\b/.test(fences[i]!.lang ?? ''))
   return starts.map((start, i) => modelOf(page, fences.slice(start, starts[i + 1])))
 }
 

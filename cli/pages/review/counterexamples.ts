@@ -49,12 +49,16 @@ export function counterexampleBlocks(
     const notes = [...scopeNotes(outcome), ...counterexampleNotes(outcome, trace, outcome.advice?.get(name))]
     const code = hasSource ? outcome.code?.get(name) : undefined
     const diagram = codeBlock('text', renderTrace({ ...shownTrace(trace, hasSource), code }, PLAIN_RENDERING, notes))
+    const other = outcome.blame?.property === name ? outcome.blame.otherTrace : undefined
     const replay = replayHint(names, files.get(outcome))
     const titles = names.map((each) => findTitle(outcome.properties, each))
     return [
       heading(4, `${isExpected ? 'Expected: ' : ''}${titles.join('; ')}, in ${configLabel(outcome)}`),
       ...(isExpected ? ['<details><summary>The run</summary>', diagram, '</details>'] : [diagram]),
       replay === undefined ? '' : codeBlock('sh', replay),
+      ...(other === undefined
+        ? []
+        : ['The other run that fails:', codeBlock('text', renderTrace(shownTrace(other, hasSource), PLAIN_RENDERING))]),
     ]
   })
 }

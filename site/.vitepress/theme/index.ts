@@ -11,9 +11,6 @@ function makeLinksAbsolute(): void {
     link.setAttribute('href', link.pathname + link.hash)
 }
 
-/** The address of each playground when the reader left its page, by its first address. */
-const edited = new Map<string, string>()
-
 /** Replaces the code of an editable block by the playground. */
 function openPlayground(button: Element): void {
   const block = button.closest<HTMLElement>('.editable')!
@@ -21,17 +18,10 @@ function openPlayground(button: Element): void {
   const frame = document.createElement('iframe')
   frame.className = 'playground'
   frame.title = `Playground: ${block.dataset.name}`
-  const link = block.querySelector('a')!
-  const original = link.href
-  frame.src = `${edited.get(original) ?? original}&theme=${theme}`
-  frame.addEventListener('load', () => {
-    const inner = frame.contentWindow!
-    inner.addEventListener('pagehide', () => edited.set(original, inner.location.href.replace(/&theme=.*/, '')))
-  })
+  // The playground opens the reader's edit of the linked model, if there is one.
+  frame.src = `${block.querySelector('a')!.href}&theme=${theme}`
   block.querySelector('.language-ts')!.replaceWith(frame)
   button.remove()
-  // The playground keeps the edited model in its address.
-  link.addEventListener('click', () => link.setAttribute('href', frame.contentWindow!.location.href))
   block.scrollIntoView()
   frame.focus({ preventScroll: true })
 }

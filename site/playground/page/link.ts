@@ -18,10 +18,9 @@ export async function readLink(hash: string): Promise<LinkedModel | undefined> {
   const parameters = parametersOf(hash)
   const base64 = parameters.get('model')?.replaceAll('-', '+').replaceAll('_', '/')
   if (base64 === undefined) return undefined
-  return {
-    source: await decompress(base64, 'deflate-raw', SOURCE_LENGTH_MAX),
-    options: parameters.get('options') ?? '',
-  }
+  const source = await decompress(base64, 'deflate-raw', SOURCE_LENGTH_MAX)
+  // The editor changes the line ends, which must not count as an edit.
+  return { source: source.replace(/\r\n?/g, '\n'), options: parameters.get('options') ?? '' }
 }
 
 export async function writeLink({ source, options }: LinkedModel, theme?: string): Promise<string> {

@@ -1,9 +1,11 @@
 /** The playground's page. It runs a stranger's model only when the reader asks, and no model in its own origin. */
+import { allDrafts, type Draft, draftToResume, Edit, isSameModel, setDraftsAside } from './drafts.js'
 import { Editor } from './editor.js'
 import { elements } from './elements.js'
 import { type LinkedModel, readLink, SOURCE_LENGTH_MAX, themeOf, writeLink } from './link.js'
-import { Runs } from './runs.js'
+import { fileNameOf, Runs } from './runs.js'
 import { showStatus } from './status.js'
+import { followTheme } from './theme.js'
 
 /** The models of the manual, of which the first is the smallest. Defined by the build. */
 declare const EXAMPLES: readonly { readonly title: string; readonly source: string }[]
@@ -12,44 +14,79 @@ const SAVE_DELAY_MS = 300
 const NOTICE_MS = 3_000
 
 const theme = themeOf(location.hash)
-if (theme !== undefined) document.documentElement.dataset.theme = theme
+followTheme(theme)
 document.body.toggleAttribute('data-embedded', parent !== window)
 
+/** Absent until a model is open. */
+let edit: Edit | undefined
+let listedDrafts: readonly Draft[] = []
 let saveTimer: ReturnType<typeof setTimeout> | undefined
 const editor = new Editor(elements.editor, onChange)
 const runs = new Runs(editor, saveInAddress)
 
 const currentModel = (): LinkedModel => ({ source: editor.source, options: elements.options.value })
 
-/** The address always holds the model, so that a reload loses nothing. */
+/** The address follows the model, so that it can be bookmarked. */
 async function saveInAddress(): Promise<void> {
-  history.replaceState(null, '', await writeLink(currentModel(), theme))
+  const link = await writeLink(currentModel(), theme)
+  history.replaceState(history.state, '', link)
+}
+
+/** The first entry stands for the open model, if that is no example. */
+function listModels(): void {
+  const { examples, drafts, reset } = elements
+  listedDrafts = allDrafts().filter(({ key }) => key !== edit?.key)
+  const labelOf = ({ model, savedAt }: Draft): string =>
+    `${fileNameOf(model.source)}, ${new Date(savedAt).toLocaleString(undefined, { dateStyle: 'short', timeStyle: 'short' })}`
+  drafts.replaceChildren(...listedDrafts.map((draft) => new Option(labelOf(draft))))
+  drafts.hidden = listedDrafts.length === 0
+  examples.selectedIndex = 1 + EXAMPLES.findIndex(({ source }) => source === editor.source)
+  reset.hidden = edit?.key === undefined
 }
 
 function onChange(): void {
+  // A link that could not be opened leaves an empty editor.
+  edit ??= new Edit({ source: '', options: '' })
+  edit.save(currentModel())
   runs.noteChange()
-  elements.examples.selectedIndex = 1 + EXAMPLES.findIndex(({ source }) => source === editor.source)
+  listModels()
   clearTimeout(saveTimer)
   saveTimer = setTimeout(saveInAddress, SAVE_DELAY_MS)
 }
 
-function open({ source, options }: LinkedModel): void {
+function open(original: LinkedModel, draft?: Draft): void {
+  runs.stop()
+  const { source, options } = draft?.model ?? original
+  edit = new Edit(draft?.original ?? original, draft)
   elements.options.value = options
   editor.source = source
+  if (draft !== undefined && elements.status.dataset.status === 'idle')
+    showStatus('idle', 'This is your edit, which this browser has kept. Reset opens the original.')
 }
 
-function openExample(index: number): void {
-  runs.stop()
-  open({ source: EXAMPLES[index]!.source, options: '' })
+/** Its edits stay in the list of models. */
+function openOriginal(original: LinkedModel): void {
+  setDraftsAside(original)
+  open(original)
+}
+
+const exampleAt = (index: number): LinkedModel => ({ source: EXAMPLES[index]!.source, options: '' })
+
+function openListed(index: number): void {
+  const draft = listedDrafts[index - EXAMPLES.length]
+  if (draft !== undefined) return open(draft.original, draft)
+  openOriginal(exampleAt(index))
   runs.start('check')
 }
 
 async function openAddress(): Promise<void> {
+  clearTimeout(saveTimer)
   try {
     const linked = await readLink(location.hash)
+    const [original, draft] = [linked ?? exampleAt(0), draftToResume(linked)]
+    open(original, draft)
     // The address holds the first example too, after a reload.
-    if (linked === undefined || (linked.source === EXAMPLES[0]!.source && linked.options === '')) openExample(0)
-    else open(linked)
+    if (draft === undefined && isSameModel(original, exampleAt(0))) runs.start('check')
   } catch (error) {
     const cause = error instanceof RangeError ? error.message : 'it is damaged or incomplete; copy the whole link'
     showStatus('error', `The model of this link cannot be opened: ${cause}.`)
@@ -69,8 +106,9 @@ async function copyLink(): Promise<string> {
   }
 }
 
-elements.examples.append(...EXAMPLES.map(({ title }) => new Option(title)))
-elements.examples.onchange = () => openExample(elements.examples.selectedIndex - 1)
+elements.drafts.before(...EXAMPLES.map(({ title }) => new Option(title)))
+elements.examples.onchange = () => openListed(elements.examples.selectedIndex - 1)
+elements.reset.onclick = () => openOriginal(edit!.original)
 elements.options.oninput = onChange
 elements.check.onclick = () => runs.start('check')
 elements.prove.onclick = () => runs.start('exhaust')

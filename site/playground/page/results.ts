@@ -25,6 +25,7 @@ export class Results {
     private readonly sandbox: Sandbox,
     private readonly editor: Editor,
     private readonly file: string,
+    private readonly checkAgain: () => void,
   ) {
     this.#citation = new RegExp(`(${file.replaceAll('.', '\\.')}:\\d+)`)
     for (const element of [report, diagram, choice]) element.replaceChildren()
@@ -70,7 +71,8 @@ export class Results {
     const counterexample = this.#counterexamples[index]!
     const frame = document.createElement('iframe')
     frame.title = 'The counterexample'
-    frame.sandbox.add('allow-scripts', 'allow-downloads')
+    // The explorer needs the event `submit`. The frame's policy still forbids sending a form anywhere.
+    frame.sandbox.add('allow-scripts', 'allow-downloads', 'allow-forms')
     frame.src = counterexample.page === 'machine' ? 'machine.html' : 'trace.html'
     const start = (): void => {
       const { port1, port2 } = new MessageChannel()
@@ -80,8 +82,10 @@ export class Results {
     }
     frame.addEventListener('load', start, { once: true })
     window.onmessage = ({ source, data }) => {
-      if (source !== frame.contentWindow || this.editor.source !== this.#source) return
-      this.editor.showStep(counterexample.code[Number(data.step) - 1] ?? undefined)
+      if (source !== frame.contentWindow) return
+      if (data === 'check') this.checkAgain()
+      else if (this.editor.source === this.#source)
+        this.editor.showStep(counterexample.code[Number(data.step) - 1] ?? undefined)
     }
     diagram.replaceChildren(frame)
     URL.revokeObjectURL(download.href)

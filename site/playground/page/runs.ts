@@ -7,7 +7,7 @@ import { OUT_OF_MEMORY, Sandbox } from './sandbox.js'
 import { type PageStatus, ProgressClock, showStatus } from './status.js'
 
 /** A first line such as `// quorum.ts` names the file. */
-const fileNameOf = (source: string): string =>
+export const fileNameOf = (source: string): string =>
   /^\/\/ *([\w-][\w.-]*\.ts)\s*$/m.exec(source.split('\n', 1)[0]!)?.[1] ?? 'model.ts'
 
 /** Set while a model runs. If it is there after a reload, the run has taken the whole tab down with it. */
@@ -57,7 +57,7 @@ export class Runs {
     this.#spare = undefined
     const { source } = this.editor
     const file = fileNameOf(source)
-    const results = new Results(sandbox, this.editor, file)
+    const results = new Results(sandbox, this.editor, file, () => this.start('check'))
     const run = { sandbox, results, clock: new ProgressClock(), input: this.#input, hasViolation: false, isOver: false }
     this.#run = run
     this.editor.clearErrors()

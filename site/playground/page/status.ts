@@ -36,7 +36,10 @@ export class ProgressClock {
 
   #draw(): void {
     const now = performance.now()
-    const hint = now - this.#updatedAt > STALLED_MS ? 'no progress: a long search, or an endless loop?' : ''
+    const hint =
+      now - this.#updatedAt > STALLED_MS
+        ? 'no progress: a long search, an endless loop, or a retry that needs `bounds`?'
+        : ''
     const parts = [this.#text, `${Math.floor((now - this.#begin) / 1000)} s`, hint]
     elements.progress.textContent = parts.filter((part) => part !== '').join(' · ')
   }

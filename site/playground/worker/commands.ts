@@ -3,15 +3,17 @@ import { reportError } from '../../../cli/report-error.js'
 import { CheckReport } from '../../../cli/text/check-report.js'
 import { runsToDraw } from '../../../cli/text/counterexample-text.js'
 import { exhaustReport } from '../../../cli/text/exhaust-report.js'
-import { styleOf } from '../../../cli/text/style.js'
-import { LineWatch } from '../../../runner/causes/index.js'
+import { type Style, styleOf } from '../../../cli/text/style.js'
+import { codeOfTrace, LineWatch } from '../../../runner/causes/index.js'
 import { detailsForDiagram, runCheck, type TargetOutcome } from '../../../runner/check/index.js'
+import { counterexampleNotes } from '../../../runner/counterexamples/index.js'
 import { type ExhaustOutcome, runExhaust } from '../../../runner/exhaust/index.js'
 import { createModelPool } from '../../../runner/model-worker/index.js'
 import { setVerbose } from '../../../runner/platform/index.js'
 import { trySuggestedFaults } from '../../../runner/suggestions/index.js'
 import type { RunSummary } from '../../../runner/summary/index.js'
 import type { WorkerPool } from '../../../runner/workers/index.js'
+import { renderTrace } from '../../../traces/index.js'
 import { withCommas } from '../../../traces/render/index.js'
 import type { FromWorker, RunRequest } from '../messages.js'
 import { parseFlags } from './flags.js'
@@ -46,7 +48,19 @@ async function check(request: RunRequest, pool: WorkerPool, send: Send): Promise
   for (const error of errors.values()) await reportError(error)
   const unreached = await lines?.unreached(outcomes)
   const failingFaults = await trySuggestedFaults(pool, outcomes, context)
-  return { summary, outcomes, text: report.end(outcomes, summary, { failingFaults, ...unreached }) }
+  const text = report.end(outcomes, summary, { failingFaults, ...unreached })
+  const omitted = report.counterexamples.diagrams.length === 0 ? await omittedRunText(outcomes, report.style) : ''
+  return { summary, outcomes, text: omitted + text }
+}
+
+/** For several configurations, the command line draws no expected violation. Here the viewer shows one, so the report must too. */
+async function omittedRunText(outcomes: readonly TargetOutcome[], { render }: Style): Promise<string> {
+  const outcome = outcomes.find((each) => each.target.caughtBy === null && runsToDraw(each).length > 0)
+  if (outcome === undefined) return ''
+  const { suite, protocol, reference } = outcome.target
+  const { trace } = runsToDraw(outcome)[0]!
+  const code = await codeOfTrace({ file: reference.file, key: reference.suite, suite, protocol }, trace)
+  return `${renderTrace({ ...trace, code }, render, counterexampleNotes(outcome, trace))}\n`
 }
 
 async function exhaust(request: RunRequest, pool: WorkerPool, send: Send): Promise<CommandRun> {

@@ -15,6 +15,7 @@ import type { Stepper } from '../../../traces/report/index.js'
 import { compress, toBase64 } from '../compression.js'
 import type { Counterexample, StepperCall, StepperReply } from '../messages.js'
 import type { CommandRun } from './commands.js'
+import { playgroundSources } from './sources.js'
 
 type Outcome = CommandRun['outcomes'][number]
 
@@ -49,6 +50,7 @@ async function prepare(outcome: Outcome, name: string, namesTarget: boolean): Pr
     ? machinePageOf(machineTraceOf(trace))
     : { ...fullReport(trace, violatedProperty(target, name)!), ...(notes.length === 0 ? {} : { notes }) }
   const exports = JSON.stringify(isMachine ? [] : pageExports(trace, notes))
+  const sources = await playgroundSources(target, found, code?.steps ?? [])
   const path = trace.steps.map(({ event }) => event)
   return {
     counterexample: {
@@ -56,6 +58,7 @@ async function prepare(outcome: Outcome, name: string, namesTarget: boolean): Pr
       page: isMachine ? 'machine' : 'trace',
       data: JSON.stringify(data),
       exports: toBase64(await compress(exports, 'gzip')),
+      sources: sources === undefined ? '' : toBase64(await compress(JSON.stringify(sources), 'gzip')),
       code: code?.steps ?? [],
       // A run cannot continue past a failed assertion.
       hasStepper: !isMachine && !isAssertionsProperty(suite, name),

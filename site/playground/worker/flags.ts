@@ -21,7 +21,7 @@ const TABLES = {
 const MODES = { check: CHECK_MODES, exhaust: EXHAUST_MODES }
 
 /** The options that need no files and no threads. */
-const SHARED = ['config', 'property', 'faults', 'depth', 'states', 'timeLimit', 'verbose']
+const SHARED = ['config', 'property', 'faults', 'bounds', 'depth', 'states', 'timeLimit', 'verbose']
 const SUPPORTED = {
   check: [
     ...SHARED,
@@ -38,6 +38,8 @@ const SUPPORTED = {
   ],
   exhaust: [...SHARED, 'search', 'all', 'reductions', 'checkReductions', 'show', 'memoryLimit'],
 }
+/** A report suggests whole commands, which the reader may paste. */
+const COMMAND = /^\s*(npx +)?faultline +(check|exhaust)\b/
 const BUTTONS = { check: 'Check', exhaust: 'Prove' }
 
 function splitWords(text: string): string[] {
@@ -56,7 +58,7 @@ export function parseFlags<Name extends Command>(
   const table: OptionTable = TABLES[command]
   const names = new Map(SUPPORTED[command].map((name) => [flagOf(name, table[name]!), name]))
   const given: Record<string, unknown> = { database: false, color: false }
-  const words = splitWords(options)
+  const words = splitWords(options.replace(COMMAND, ''))
   const targets: string[] = []
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     if (!word.startsWith('-')) {

@@ -74,6 +74,13 @@ test('without the source, the page does not quote the change, and a lone counter
   expect(gunzipSync(Buffer.from(overview, 'base64')).toString()).toContain('small orders are rounded up')
 })
 
+test('the table of faults is in the page only on request', async () => {
+  expect((await reviewOf(PASSING)).page).not.toContain('### Faults')
+  expect((await reviewOf(PASSING, '--tolerance')).page).toMatch(
+    /### Faults\n.*\| [^|]*duplicat[^|]*\| [^|]*stays small/s,
+  )
+})
+
 test.each([
   ['a pass', PASSING, 0, /^# Faultline check\n\n\*\*Passed/],
   ['a violation', FAILING, 1, /\*\*Failed.*✗ violated in 2 steps.*```text\n✗ VIOLATED/s],

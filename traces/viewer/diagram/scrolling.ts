@@ -8,7 +8,8 @@ export const stickyHeight = (element: HTMLElement): number =>
 export function scrollRowIntoView(element: HTMLElement, index: number, geometry: Geometry): void {
   const { row, foot } = geometry
   const visibleHeight = element.clientHeight - stickyHeight(element)
-  if (index * row < element.scrollTop) element.scrollTop = Math.max(0, index - 1) * row
+  // The row before it gives context, if both fit.
+  if (index * row < element.scrollTop) element.scrollTop = Math.max(0, index - Number(visibleHeight >= 2 * row)) * row
   else if ((index + 1) * row > element.scrollTop + visibleHeight) {
     // Stubs hang from the middle of the last row, and several may reach below it.
     const end = geometry.height - Math.min(foot, row / 2)

@@ -23,6 +23,9 @@ export function MachineScreen({ page, frame }: { page: MachinePage; frame: PageF
   const trees = useMemo(() => page.steps.map(({ state }) => treeOf(withoutBlockOffsets(state))), [page])
   const data = useMemo(() => page.steps.map(({ state }) => treeOf(withoutPositions(state))), [page])
   useEffect(() => restoreStep(step, page), [step, page])
+  // The playground marks the code of the selected step in its editor.
+  const { faultlineOnStep } = globalThis as { readonly faultlineOnStep?: (step: number) => void }
+  useEffect(() => faultlineOnStep?.(step.value), [step.value])
   const last = page.steps.length - 1
   const goTo = (to: number) => () => {
     step.value = Math.max(0, Math.min(last, to))
