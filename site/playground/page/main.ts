@@ -74,9 +74,10 @@ const exampleAt = (index: number): LinkedModel => ({ source: EXAMPLES[index]!.so
 
 function openListed(index: number): void {
   const draft = listedDrafts[index - EXAMPLES.length]
-  if (draft !== undefined) return open(draft.original, draft)
-  openOriginal(exampleAt(index))
-  runs.start('check')
+  if (draft === undefined) {
+    openOriginal(exampleAt(index))
+    runs.start('check')
+  } else open(draft.original, draft)
 }
 
 async function openAddress(): Promise<void> {
