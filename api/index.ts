@@ -2,6 +2,8 @@
  * `faultline/api`: the commands as typed async functions. Each returns what `--json` prints, prints nothing, and writes
  * files only on request.
  */
+export type { ConformOutput } from '../programs/logs/index.js'
+export type { LogFormat, LogLine, MachineLogLine } from '../properties/kinds/logs/index.js'
 export type { CheckOutput } from '../runner/check/index.js'
 export type { ClaimsOutput } from '../runner/claims/index.js'
 export type { SystemsOutput } from '../runner/claims/matrix/index.js'
@@ -25,6 +27,7 @@ export type { Trace } from '../traces/index.js'
 export { type AuditOptions, audit } from './audit.js'
 export { type CheckOptions, check } from './check.js'
 export { type ClaimsOptions, checkClaims as claims, compareSystems as systems, type SystemsOptions } from './claims.js'
+export { type ConformOptions, conform } from './conform.js'
 export { type ExhaustOptions, exhaust } from './exhaust.js'
 export { checkHistories as history, type HistoryOptions } from './history.js'
 export { type MergeOptions, merge } from './merge.js'

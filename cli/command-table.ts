@@ -1,5 +1,6 @@
 /** The commands, under the headings and in the order of the help. */
 import { Help } from 'commander'
+import { CONFORM_OPTIONS } from '../programs/logs/index.js'
 import { EXPLAIN_OPTIONS } from '../runner/causes/index.js'
 import { CHECK_MODES, CHECK_OPTIONS } from '../runner/check/index.js'
 import { CLAIMS_OPTIONS, SYSTEMS_OPTIONS } from '../runner/claims/index.js'
@@ -176,6 +177,18 @@ const SYSTEM_COMMANDS = [
       'Exit code: 0 every promise holds within the bounds, 1 one is broken, 2 undecided, 254 the files cannot be understood.',
     ],
     run: async (words, flags) => (await import('./commands/start.js')).startAudit(words, flags),
+  }),
+  defineCommand({
+    usage: 'conform <mapping> <log...>',
+    summary: "check that a system's log is a run of its model",
+    see: 'real-code/logs.md',
+    options: CONFORM_OPTIONS,
+    examples: { 'mapping.ts node1.jsonl node2.jsonl': 'one file for each node' },
+    notes: [
+      'A mapping is a file that exports a logFormat, or file.ts/name. A log is JSON Lines, plain or compressed with gzip.',
+      EXIT_BY_VERDICT,
+    ],
+    run: async (words, flags) => (await import('./commands/conform.js')).conformCommand(words, flags),
   }),
   defineCommand({
     usage: 'history <file...>',

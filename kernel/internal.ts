@@ -21,7 +21,6 @@ export { needsIdleProbe, undecidedWaitIn, wouldBeQuiescent } from './system/quie
 export { type LookupListener, lookups } from './system/reactions.js'
 export { findDeadlines, NextDeadlines } from './system/step-deadlines.js'
 export { isStoppedObserver } from './system/stopped-observer.js'
-export { isAging } from './system/time/delays.js'
 export { followTimers } from './system/timer-chains.js'
 export { OTHER_TIMER } from './system/timers.js'
 export type { WorkloadOperation } from './system/workload/entries.js'

@@ -108,8 +108,11 @@ export interface TraceOrigin {
   /** Index of the random run. Null with a seed: guided search found it. */
   readonly run: number | null
   readonly steps: number
-  /** `hand`: a user chose the steps. `run`: that command picked them, without regard to any property. Absent if a search found them. */
-  readonly by?: 'hand' | 'run'
+  /**
+   * `hand`: a user chose the steps. `run`: that command picked them, without regard to any property. `log`: the log of a real system
+   * showed them. Absent if a search found them.
+   */
+  readonly by?: 'hand' | 'run' | 'log'
   /** Present in a saved failure whose configuration was generated. */
   readonly world?: true
   /** Present if the clients' operations were generated, and are not those of a named configuration. */

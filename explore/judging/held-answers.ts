@@ -52,8 +52,11 @@ export function withChangeDetection<Answer>(
   return (view, state) => {
     const answer = answerOf(view)
     if (answer !== true) return stillHolds() ? answer : true
-    if (state !== undefined && !firstHeldCalls.has(property))
-      firstHeldCalls.set(property, detachCall(answerOf, viewOf(system, state), observersIn(system, state)))
+    if (state === undefined || firstHeldCalls.has(property)) return true
+    // The copy takes every part of the view, whether or not the predicate reads it.
+    const viewed = { ...system.viewed }
+    firstHeldCalls.set(property, detachCall(answerOf, viewOf(system, state), observersIn(system, state)))
+    Object.assign(system.viewed, viewed)
     return true
   }
 }

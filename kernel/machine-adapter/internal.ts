@@ -2,9 +2,7 @@
 export { type ActionListener, actionCalls, type Repeat } from '../machine/action-listener.js'
 export type { DrawnOutcome } from '../machine/action-results.js'
 export { type ActionInstance, actionInstancesOf, translationOf, wrapActions } from '../machine/actions.js'
-export { isOptionList } from '../machine/choose.js'
-export { Combinations } from '../machine/combinations.js'
-export type { Next, Reading, Start } from '../machine/domains.js'
+export type { Start } from '../machine/domains.js'
 export type { ErasedStep } from '../machine/erased-machine.js'
 export { OutsideDomain } from '../machine/fields.js'
 export { type AnswerWithReads, ImpureCall, impurityError } from '../machine/guarded-calls.js'
@@ -13,7 +11,6 @@ export { NO_OUTCOME } from '../machine/outcomes.js'
 export type { Branching, PackedField, Variable } from '../machine/packed-field.js'
 export { randomPicker, type StoredChoice, storedChoiceOf, storedChoicesIn, valuePicker } from '../machine/pickers.js'
 export { RawMachine } from '../machine/raw-machine.js'
-export { variableToJson } from '../machine/variable-json.js'
 export { readFieldCode, spreadWordsOf, VariablesView } from '../machine/variables-view.js'
 export {
   ACTION_PREFIX,

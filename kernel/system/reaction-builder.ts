@@ -37,6 +37,11 @@ interface ReactionTables {
   start(node: number): Reaction
 }
 
+const NONE: readonly never[] = []
+
+/** A list that has grown has spare room, and a system keeps every reaction. */
+const trimmed = <T>(list: readonly T[]): readonly T[] => (list.length === 0 ? NONE : list.slice())
+
 export class ReactionBuilder {
   readonly #targets: EffectTargets
   #completions = 0
@@ -116,7 +121,16 @@ export class ReactionBuilder {
     const after = isUnchanged
       ? locals.withTimers(before, timers, flags)
       : locals.idOf(node, state, timers, flags, location, disk)
-    const reaction = { before, stimulus, after, sends, completions, choice, alternative, alternatives: options.length }
+    const reaction = {
+      before,
+      stimulus,
+      after,
+      sends: trimmed(sends),
+      completions: trimmed(completions),
+      choice,
+      alternative,
+      alternatives: options.length,
+    }
     return results === undefined ? reaction : { ...reaction, results }
   }
 }

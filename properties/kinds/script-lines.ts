@@ -5,7 +5,7 @@ import type { Predicate } from './property-types.js'
 import type { EventOf } from './step.js'
 
 /** A value of which any field may be left out, at any depth. An array stands for a list or a set too. */
-export type Pattern<Value> = unknown extends Value
+export type ValuePattern<Value> = unknown extends Value
   ? unknown
   : Value extends object
     ? Value | (Value extends Iterable<infer Element> ? CollectionPattern<Value, Element> : FieldsPattern<Value>)
@@ -13,14 +13,14 @@ export type Pattern<Value> = unknown extends Value
 
 /** Of Immutable's values, only a Record has no `size`. */
 type CollectionPattern<Value, Element> = Value extends { readonly size: number } | readonly unknown[]
-  ? readonly Pattern<Element>[] | (Element extends readonly [unknown, infer Entry] ? EntriesPattern<Entry> : never)
+  ? readonly ValuePattern<Element>[] | (Element extends readonly [unknown, infer Entry] ? EntriesPattern<Entry> : never)
   : FieldsPattern<Value>
 
 interface EntriesPattern<Entry> {
-  readonly [key: string]: Pattern<Entry>
+  readonly [key: string]: ValuePattern<Entry>
 }
 
-type FieldsPattern<Value> = { readonly [Field in keyof Value]?: Pattern<Value[Field]> }
+type FieldsPattern<Value> = { readonly [Field in keyof Value]?: ValuePattern<Value[Field]> }
 
 /** What a scheduled event says beyond the event of a step. */
 type ExtraFields<Event> = Event extends { readonly type: 'partition' }

@@ -12,6 +12,7 @@ import { benchHistories } from './history-report.js'
 import { benchImplementation, IMPLEMENTATION_USAGE } from './implementation.js'
 import { isolation } from './isolation-report.js'
 import { watchLoad } from './load.js'
+import { benchLogs, LOGS_USAGE } from './logs.js'
 import { benchLong } from './long.js'
 import { benchNaive } from './naive.js'
 import { benchPages } from './pages.js'
@@ -141,6 +142,7 @@ else if (what === 'shrinking') printShrinking(only)
 else if (what === 'simulation') benchSimulation()
 else if (what === 'simulation-memory') benchSimulationMemory(Number(only ?? 600))
 else if (what === 'implementation') await benchImplementation(process.argv.slice(3))
+else if (what === 'logs') benchLogs(process.argv.slice(3))
 else if (what === 'replicated') await benchReplicated()
 else if (what === 'servers') await benchServers(process.argv.slice(3))
 else if (what === 'phases' && only === 'findings') benchPhaseFindings(process.argv.slice(4))
@@ -164,7 +166,7 @@ else if (what === 'versus') await benchVersus(only, pattern)
 else if (what === 'peers') await import('./peers/main.js')
 else {
   process.stderr.write(
-    `expected speed, long [seconds], audit, phases [costs [pattern]|findings [pattern] [seeds] [command]], steps, symbolic [protocol], simulation, simulation-memory [seconds], histories, isolation [anomalies|weak|logs|levels|phantoms|file], pages [once], sizes, playground, replicated, peers [peer …] [small|full|long], random, naive, threads, waiting, ${IMPLEMENTATION_USAGE}, ${SERVERS_USAGE}, ${RECORD_USAGE}, ${PROVABLE_USAGE}, ${SPARK_USAGE}, ${VERSUS_USAGE}, ${SEEDS_USAGE}, ${FIRST_BUG_USAGE}, bugs [bug], guided [pattern] [seeds] [steps], detection [bug] or shrinking [bug], got ${what}\n`,
+    `expected speed, long [seconds], audit, phases [costs [pattern]|findings [pattern] [seeds] [command]], steps, symbolic [protocol], simulation, simulation-memory [seconds], histories, isolation [anomalies|weak|logs|levels|phantoms|file], pages [once], sizes, playground, replicated, peers [peer …] [small|full|long], random, naive, threads, waiting, ${IMPLEMENTATION_USAGE}, ${LOGS_USAGE}, ${SERVERS_USAGE}, ${RECORD_USAGE}, ${PROVABLE_USAGE}, ${SPARK_USAGE}, ${VERSUS_USAGE}, ${SEEDS_USAGE}, ${FIRST_BUG_USAGE}, bugs [bug], guided [pattern] [seeds] [steps], detection [bug] or shrinking [bug], got ${what}\n`,
   )
   process.exitCode = 254
 }

@@ -128,6 +128,7 @@ function withoutRecordFields(config: Json): Json {
 /** @param hasFoundLabel whether the text follows the label `Found`, which it then does not repeat */
 export function originWords({ origin }: Pick<Trace, 'origin'>, hasFoundLabel = false): string {
   if (origin.by === 'hand') return 'taken by hand'
+  if (origin.by === 'log') return `${hasFoundLabel ? '' : 'found '}in a log`
   if (origin.script !== undefined) return `${hasFoundLabel ? '' : 'found '}by following the script`
   if (origin.isFromTest) return `${hasFoundLabel ? '' : 'found '}by the test`
   if (origin.seed === null) return `${hasFoundLabel ? '' : 'found '}by exhaustive search`

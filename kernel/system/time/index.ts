@@ -6,6 +6,7 @@ export {
   agesAfterTicks,
   findDelayObstacle,
   hasExpiredMessage,
+  isAging,
   isCutOff,
   isExpired,
   listedTicks,

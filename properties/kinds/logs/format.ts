@@ -1,10 +1,10 @@
 /** Declares how the log of a program maps to the steps of a model. `programs/logs/` checks such logs. */
-import type { ConfigOf, MessageOf, NodeId, Protocol, Request, StatesOf, TimerOf } from '../../kernel/index.js'
-import type { Machine } from '../../kernel/machine/index.js'
-import type { Next, Reading } from '../../kernel/machine-adapter/internal.js'
-import type { MachineSuite } from './machine-suite.js'
-import type { Pattern } from './script-lines.js'
-import type { Suite } from './suite-types.js'
+import type { ConfigOf, MessageOf, NodeId, Protocol, Request, StatesOf, TimerOf } from '../../../kernel/index.js'
+import type { Func, Machine } from '../../../kernel/machine/index.js'
+import type { Next, Reading } from '../../../kernel/machine/internal.js'
+import type { MachineSuite } from '../machine-suite.js'
+import type { ValuePattern } from '../script-lines.js'
+import type { Suite } from '../suite-types.js'
 
 /** One parsed line of a file. Its shape is not known, so it has the type that `JSON.parse` gives. */
 type LogRecord = ReturnType<typeof JSON.parse>
@@ -17,7 +17,13 @@ interface ModelTypes {
   readonly config: unknown
 }
 
-type ErasedTypes = { readonly [Name in keyof ModelTypes]: Name extends 'timer' ? string | object : object }
+interface ErasedTypes {
+  readonly message: object
+  readonly timer: string | object
+  readonly operation: Readonly<Record<string, unknown>>
+  readonly state: object
+  readonly config: object
+}
 
 type TypesOf<P> =
   P extends Protocol<infer V, infer R, infer _Observers>
@@ -34,8 +40,11 @@ type TypesOf<P> =
 type StatePattern<State> = State extends unknown
   ? {
       readonly [Field in keyof State]?:
-        | Pattern<State[Field]>
+        | ValuePattern<State[Field]>
         | (State[Field] extends object ? { readonly $size?: number; readonly $has?: unknown } : never)
+        | (State[Field] extends Func<infer _Key, infer Value, never>
+            ? Readonly<Record<string, ValuePattern<Value>>>
+            : never)
     }
   : never
 
@@ -48,9 +57,9 @@ export interface LoggedEvent<Types extends ModelTypes = ErasedTypes> {
   readonly node?: NodeId
   readonly from?: NodeId
   readonly message?: StatePattern<Types['message']>
-  readonly timer?: Pattern<Types['timer']> | (Types['timer'] & { readonly type: string })['type']
+  readonly timer?: ValuePattern<Types['timer']> | Extract<Types['timer'], { readonly type: string }>['type']
   /** In a line, the whole operation, with the `id` that messages give it. */
-  readonly operation?: Pattern<Types['operation']> & { readonly id?: string | number }
+  readonly operation?: ValuePattern<Types['operation']> & { readonly id?: string | number }
   /** The label of the outcome, if the handler chooses. */
   readonly choice?: string
   /** Whether a crash loses what was not synced. */

@@ -1,0 +1,258 @@
+/**
+ * Decides which steps of a protocol the search tries in a state. Lines of different nodes commute unless one waits for a message of
+ * the other, so only a stubborn set of nodes moves: the node of one next line, and every node that one in the set may be waiting for.
+ *
+ * Source: Valmari, "Stubborn Sets for Reduced State Space Generation" (1989).
+ */
+import { KINDS } from '../../../kernel/base/events/index.js'
+import { type AnyProtocol, EVENT, type State, type System } from '../../../kernel/index.js'
+import type { Line, StepFields } from '../lines.js'
+import {
+  failedStepText,
+  type LogSpace,
+  type Miss,
+  type Move,
+  type NextLines,
+  type PathEntry,
+  type Replay,
+  type SearchState,
+  type SearchTurn,
+} from '../space.js'
+import { isWhole } from '../values.js'
+import { isInvocation } from './clients.js'
+import { findLineObstacle, missesOf, offerText } from './misses.js'
+import { ProtocolReplay } from './replay.js'
+import { type ProtocolSettings, type ProtocolSetup, setUpProtocol } from './setup.js'
+import { type ProtocolStep, ProtocolSteps } from './steps.js'
+
+const ANY_STEP: StepFields = {}
+const JUMP: StepFields = { type: 'clock' }
+const TICK: ProtocolStep = { kind: EVENT.tick, node: -1, operand: 0, way: 0, reaction: -1 }
+
+export class ProtocolSpace implements LogSpace<ProtocolStep> {
+  readonly system: System
+  readonly initial: readonly SearchState[]
+  readonly start: State
+  /** Why a node may have taken operations that the log does not have. */
+  unknownOperations: string | undefined
+  readonly #setup: ProtocolSetup
+  readonly #steps: ProtocolSteps
+  readonly #nodes: readonly number[]
+  /** By node: its unlogged steps, and the sequences that have a line of it. */
+  readonly #unlogged: readonly (readonly StepFields[])[]
+  readonly #sequencesOf: readonly (readonly number[])[]
+  /** The steps of a node after its file has ended. */
+  readonly #free: readonly StepFields[]
+  /** The faults that a program cannot notice, and that let time pass while a message is in flight. */
+  readonly #delaying: readonly StepFields[]
+  /** By line without a time: that of the next line which has one. */
+  readonly #deadlines = new Map<Line, number>()
+
+  constructor(
+    protocol: AnyProtocol,
+    private readonly settings: ProtocolSettings,
+    sequences: readonly (readonly Line[])[],
+  ) {
+    this.#setup = setUpProtocol(protocol, settings, sequences)
+    this.#steps = new ProtocolSteps(this.#setup)
+    this.system = this.#setup.system
+    this.start = this.#setup.start
+    this.initial = [this.#steps.initial]
+    const { nodes, clock } = this.system.cluster
+    const faults = this.system.nodeEvents.map(({ kind }) => KINDS[kind]!.type)
+    const among = (...types: string[]) =>
+      types.filter((type) => faults.includes(type as never)).map((type) => ({ type }) as StepFields)
+    this.#nodes = [...nodes.keys()]
+    this.#delaying = this.#steps.network.boundsDelays ? among('pause', 'slow') : []
+    this.#free = [ANY_STEP, ...among('crash', 'restart', 'wipe', 'resume')]
+    this.#unlogged = nodes.map(({ id, role }) => [
+      ...settings.unlogged.filter(({ node = id }) => node === id || node === role),
+      ...(this.#delaying.length > 0 ? among('resume') : []),
+    ])
+    const writers = sequences.map((lines) => new Set(lines.map(({ fields }) => fields.node)))
+    this.#sequencesOf = nodes.map(({ id }) => [...sequences.keys()].filter((i) => writers[i]!.has(id)))
+    for (const lines of clock === null ? [] : sequences)
+      lines.reduceRight((next, line) => line.fields.time ?? (this.#deadlines.set(line, next) && next), Infinity)
+  }
+
+  get blindSpot(): string | undefined {
+    const { failure } = this.#steps
+    return failure === undefined ? this.unknownOperations : failedStepText(failure)
+  }
+
+  #nodeOf({ fields }: Line): number {
+    return this.#steps.ids.indexOf(fields.node!)
+  }
+
+  #patternsOf(node: number, heads: NextLines): readonly StepFields[] {
+    const own = this.#sequencesOf[node]!
+    const hasEnded = !this.settings.complete && own.length > 0 && own.every((i) => heads[i] === undefined)
+    return hasEnded ? [...this.#free, ...this.#unlogged[node]!] : this.#unlogged[node]!
+  }
+
+  *matches(before: SearchState, line: Line): Generator<Move<ProtocolStep>> {
+    const steps = this.#steps
+    const node = this.#nodeOf(line)
+    const { fields } = line
+    const state = steps.atTime(before, fields.time)
+    if (state === undefined) return
+    for (const offer of steps.offers(state, node, fields))
+      if (steps.fitsEvent(offer, fields))
+        for (const id of steps.reactionsTo(state, offer))
+          if (steps.fitsEffects(state[node]!, id, fields, line.mayBeIncomplete)) yield steps.take(state, offer, id)
+  }
+
+  turn(state: SearchState, heads: NextLines, open: readonly number[]): SearchTurn<ProtocolStep> {
+    if (this.system.cluster.clock === null) return this.#stubbornTurn(state, heads, open, open)
+    const deadlineOf = (i: number): number => heads[i]!.fields.time ?? this.#deadlines.get(heads[i]!) ?? Infinity
+    const [now, limit] = [this.#steps.timeOf(state), Math.min(...open.map(deadlineOf))]
+    const sequences = open.filter((i) => (heads[i]!.fields.time ?? limit) <= limit)
+    // Every step depends on the time, so nodes can wait for each other only while it cannot advance.
+    if (limit <= now)
+      return this.#stubbornTurn(
+        state,
+        heads,
+        sequences,
+        sequences.filter((i) => deadlineOf(i) <= now),
+      )
+    return { sequences, unlogged: () => this.#unloggedMoves(state, heads, this.#nodes, limit) }
+  }
+
+  /** `open` are the sequences whose next line may be matched now, and `urgent` those whose line must be. */
+  #stubbornTurn(
+    state: SearchState,
+    heads: NextLines,
+    open: readonly number[],
+    urgent: readonly number[],
+  ): SearchTurn<ProtocolStep> {
+    const awaited: (readonly number[])[] = []
+    const awaitedBy = (node: number): readonly number[] => [
+      ...this.#patternsOf(node, heads).flatMap((pattern) => this.#sourcesOf(pattern)),
+      ...this.#sequencesOf[node]!.filter((i) => open.includes(i)).flatMap((i) => {
+        const writer = this.#nodeOf(heads[i]!)
+        return writer !== node ? [writer] : this.#isSettled(state, heads[i]!) ? [] : this.#sourcesOf(heads[i]!.fields)
+      }),
+    ]
+    const findNodes = (): Set<number> => {
+      let best: Set<number> | undefined
+      for (const i of urgent) {
+        const nodes = new Set([this.#nodeOf(heads[i]!)])
+        for (const node of nodes) {
+          awaited[node] ??= awaitedBy(node)
+          for (const other of awaited[node]) nodes.add(other)
+        }
+        if (best === undefined || nodes.size < best.size) best = nodes
+        if (best.size === 1) break
+      }
+      return best!
+    }
+    // A single sequence needs the set only for its unlogged steps, which most positions never get to.
+    const nodes = open.length === 1 ? undefined : findNodes()
+    return {
+      sequences: nodes === undefined ? open : open.filter((i) => nodes.has(this.#nodeOf(heads[i]!))),
+      unlogged: () => this.#unloggedMoves(state, heads, [...(nodes ?? findNodes())]),
+    }
+  }
+
+  /** The nodes whose steps may enable one that fits. An unlogged client may be waiting for any of them. */
+  #sourcesOf(fields: StepFields): readonly number[] {
+    const { type, from, timer } = fields
+    if (this.#setup.lanes.logged.has(fields.operation) || timer !== undefined) return []
+    if (type !== undefined && type !== 'deliver' && type !== 'invoke') return []
+    return from === undefined ? this.#nodes : [this.#steps.ids.indexOf(from)]
+  }
+
+  /** Whether the message of a line is in flight, and nothing that its sender does next could stand in for it. */
+  #isSettled(state: SearchState, line: Line): boolean {
+    const [steps, { fields }] = [this.#steps, line]
+    if (fields.from === undefined) return false
+    const spellsOut = (envelope: number): boolean => isWhole(fields.message, this.system.messages.bodyOf(envelope))
+    return steps
+      .offers(state, this.#nodeOf(line), fields)
+      .some(
+        (offer) => steps.fitsEvent(offer, fields) && !steps.network.hasRivals(offer.operand, spellsOut(offer.operand)),
+      )
+  }
+
+  /** `limit` is the time up to which the clock may advance, if it may. */
+  *#unloggedMoves(
+    state: SearchState,
+    heads: NextLines,
+    nodes: readonly number[],
+    limit?: number,
+  ): Generator<Move<ProtocolStep>> {
+    const steps = this.#steps
+    const { budgets } = this.system.cluster
+    let dependsOnTime = steps.network.boundsDelays && heads.some((head) => head && head.fields.time === undefined)
+    for (const node of nodes) {
+      const patterns = [...this.#patternsOf(node, heads), ...(limit === undefined ? [] : this.#delaying)]
+      for (const pattern of patterns) {
+        this.#noteUnknownOperations(node, pattern)
+        for (const move of this.#movesLike(state, node, pattern)) {
+          dependsOnTime ||= steps.network.boundsDelays
+          yield move
+        }
+      }
+      if (this.system.cluster.clock === null) continue
+      const lines = heads.flatMap((head) => (head && this.#nodeOf(head) === node ? head.fields : []))
+      const due = lines.filter(({ time }) => time === undefined || time === steps.timeOf(state))
+      if (![...patterns, ...due].some((fields) => this.#readsClock(state, node, fields))) continue
+      dependsOnTime = true
+      if (budgets.clock > 0) yield* this.#movesLike(state, node, JUMP)
+    }
+    if (limit === undefined) return
+    // A step that does not depend on the time may as well happen before the ticks, or after all of them.
+    for (const time of [...(limit < Infinity ? [limit] : []), ...(dependsOnTime ? [steps.timeOf(state) + 1] : [])]) {
+      const later = steps.atTime(state, time)
+      if (later !== undefined) yield { state: later, step: TICK }
+    }
+  }
+
+  *#movesLike(state: SearchState, node: number, pattern: StepFields): Generator<Move<ProtocolStep>> {
+    const steps = this.#steps
+    for (const offer of steps.offers(state, node, pattern))
+      for (const id of steps.fitsEvent(offer, pattern) ? steps.reactionsTo(state, offer) : []) {
+        // An ignored message may as well stay in flight.
+        if (offer.kind === EVENT.deliver && !steps.network.mustDrain && steps.hasNoEffect(id)) continue
+        if (steps.fitsEffects(state[node]!, id, pattern, false)) yield steps.take(state, offer, id)
+      }
+  }
+
+  #readsClock(state: SearchState, node: number, fields: StepFields): boolean {
+    const [steps, { reactions }] = [this.#steps, this.system]
+    const isTimed = (id: number): boolean => id >= 0 && reactions.isTimed(reactions.reaction(id))
+    if (fields.type === 'clock') return true
+    return steps
+      .offers(state, node, fields)
+      .some((offer) => steps.fitsEvent(offer, fields) && isTimed(steps.reactionsTo(state, offer)[0] ?? -1))
+  }
+
+  /** The search cannot invent operations, so a node that may take unknown ones keeps it from refusing the log. */
+  #noteUnknownOperations(node: number, pattern: StepFields): void {
+    const { id, definition } = this.system.cluster.nodes[node]!
+    const { type, from, message, timer } = pattern
+    const isOther = (type ?? from ?? message ?? timer) !== undefined && !isInvocation(pattern)
+    if (isOther || this.settings.workload !== undefined || Object.keys(definition.invoke!).length === 0) return
+    this.unknownOperations ??=
+      pattern === ANY_STEP
+        ? `the lines of ${id} end before the others, and it may have taken further operations; if it took no further step, say so with complete: true`
+        : `${id} may take operations without a line; list them in workload, or name the types of its unlogged steps`
+  }
+
+  misses(before: SearchState, line: Line): Miss[] {
+    const state = this.#steps.atTime(before, line.fields.time)
+    return state === undefined ? [] : missesOf(this.#steps, state, this.#nodeOf(line), line)
+  }
+
+  obstacle(path: readonly PathEntry<ProtocolStep>[], line: Line): string | undefined {
+    return findLineObstacle(this.#steps, path, this.#nodeOf(line), line)
+  }
+
+  kindOf(step: ProtocolStep): string {
+    return step === TICK ? 'tick' : offerText(this.#steps, step, false)
+  }
+
+  replay(path: readonly PathEntry<ProtocolStep>[]): Replay {
+    return new ProtocolReplay(this.#steps, this.#setup, path)
+  }
+}
