@@ -18,6 +18,8 @@ export const IMPLEMENTATION_USAGE = 'implementation [speed [runs]|memory [second
 
 const EXAMPLE = fromRoot('examples/implementation/etcd.check.ts')
 const ROUNDS = 3
+/** `check` leaves these properties out, because they read what the adapter does not map. A bare sampler would throw. */
+const UNMAPPED = /^a read index /
 /** With other sizes, a benchmark prints its result and leaves RESULTS.md alone. */
 const RECORDED = { runs: 500, seconds: 600, seeds: 10 }
 
@@ -63,7 +65,8 @@ const residentMegabytesOf = (pid: string): number => Number(/VmRSS:\s*(\d+)/.exe
 
 /** Runs in a process of its own, so that caches are empty. Includes the start and the time of the adapter's processes. */
 async function printTrial(subject: string, seed: number, runs: number): Promise<void> {
-  const { protocol, properties } = (await importFile(EXAMPLE, 'the example')).etcdSuite as Suite
+  const { protocol, properties: all } = (await importFile(EXAMPLE, 'the example')).etcdSuite as Suite
+  const properties = all.filter(({ name }) => !UNMAPPED.test(name))
   const shared = properties.filter(({ name }) => !name.startsWith('the implementation'))
   const [model, checked] = subject === 'model' ? [raft as unknown as AnyProtocol, shared] : [protocol, properties]
   const others = () => overDescendants(String(process.pid), cpuSecondsOf)
