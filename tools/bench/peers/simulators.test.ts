@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { withFigures } from '../readme.js'
 import { markdown } from '../results.js'
-import { cpuAfter, tablesOf } from './simulators.js'
+import { cpuAfter, splitCosts, tablesOf } from './simulators.js'
 import { keyOfItf } from './twins.js'
 
 test("the README's table gets the ratios to each peer, losses included", () => {
@@ -17,6 +17,13 @@ test("the README's table gets the ratios to each peer, losses included", () => {
   expect(withFigures(readme, (name) => (name === 'peers-bugs' ? section : ''))).toContain(
     'for 2 bugs | TLC | 0.5 to 3 | 1.8 |\n| the same | Quint | 0.25 to 6 | 3.1 |\n',
   )
+})
+
+test('separates the fixed from the marginal cost, and refuses times that noise has reversed', () => {
+  const { fixed, marginal } = splitCosts([1.1, 2.2, 0.8], [3.5, 7, 8])
+  expect(fixed).toEqual([1, 2, 0.5].map((seconds) => expect.closeTo(seconds)))
+  expect(marginal).toEqual([1, 2, 3].map((milliseconds) => expect.closeTo(milliseconds)))
+  expect(() => splitCosts([1, 2, 3], [2, 3, 2.9])).toThrow('take longer')
 })
 
 test('a process that did other work than expected gives no figure', () => {

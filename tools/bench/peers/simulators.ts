@@ -12,7 +12,9 @@ import { type Instance, instanceOf, SPECIFICATIONS, withModels } from './specifi
 import { findTlc, runTlc, type Tlc } from './tlc.js'
 
 const DEPTH = 50
-const RUNS = 2_000
+/** The two numbers of runs from which the fixed and the marginal cost are derived. */
+const FEW_RUNS = 100
+const MANY_RUNS = 2_500
 /** The peers stop after this many runs without finding the bug, which is an error. */
 const BUG_RUNS_MAX = 1_000_000
 const SEEDS = [1, 2, 3]
@@ -28,6 +30,8 @@ interface Peers {
 
 /** One figure for each tool. */
 type Figures = readonly [tlc: number, quint: number, faultline: number]
+
+const forEachTool = (figure: (tool: 0 | 1 | 2) => number): Figures => [figure(0), figure(1), figure(2)]
 
 /** Returns the CPU time of a process that printed `expected`. Any other would be no measurement of the work. */
 export function cpuAfter(expected: string, run: Pick<TimedProcess, 'cpu' | 'stdout' | 'stderr' | 'end'>): number {
@@ -63,6 +67,19 @@ function measureRuns(peers: Peers, instance: Instance, runs: number): { cpu: Fig
   return { cpu, stepsPerRun: [quintStates - 1, JSON.parse(ours.stdout).targets[0].steps / runs] }
 }
 
+/** Returns the fixed cost in seconds and the marginal cost in milliseconds, from the seconds for few and for many runs. */
+export function splitCosts(few: Figures, many: Figures): { fixed: Figures; marginal: Figures } {
+  const slope = (tool: 0 | 1 | 2) => (many[tool] - few[tool]) / (MANY_RUNS - FEW_RUNS)
+  if (many.some((seconds, tool) => seconds <= few[tool]!))
+    throw new Error(
+      `expected more runs to take longer in each tool, got ${few.join(', ')} s and then ${many.join(', ')} s`,
+    )
+  return {
+    fixed: forEachTool((tool) => few[tool] - FEW_RUNS * slope(tool)),
+    marginal: forEachTool((tool) => 1000 * slope(tool)),
+  }
+}
+
 function measureBug(peers: Peers, instance: Instance, seed: number): Figures {
   const { tlc, quint } = simulate(peers, instance, BUG_RUNS_MAX, seed)
   const ours = secondsUntilBug(checkOf(instance.name, JSON.stringify(instance.constants), seed), peers.folder)
@@ -75,10 +92,8 @@ function secondsUntilBug(check: readonly string[], folder: string): number {
   throw new Error(`expected a counterexample from ${check.join(' ')}, got none in ${WAIT_SECONDS_MAX} s`)
 }
 
-const medianFigures = (rounds: readonly Figures[]): Figures => {
-  const at = (tool: 0 | 1 | 2) => median(rounds.map((round) => round[tool]))
-  return [at(0), at(1), at(2)]
-}
+const medianFigures = (rounds: readonly Figures[]): Figures =>
+  forEachTool((tool) => median(rounds.map((round) => round[tool])))
 
 /** One measure, with the figures of each specification in the order of `SPECIFICATIONS`. */
 interface Measure {
@@ -130,15 +145,16 @@ export function compareRuns(): void {
   compareWithBoth('runs', 'Random runs compared with TLC and Quint', (peers) => {
     const results = SPECIFICATIONS.map((specification) => {
       const instance = instanceOf(specification, 'full')
-      const [one, many] = [measureRuns(peers, instance, 1), measureRuns(peers, instance, RUNS)]
-      const marginalMs = (tool: 0 | 1 | 2) => (1000 * (many.cpu[tool] - one.cpu[tool])) / (RUNS - 1)
-      const marginal: Figures = [marginalMs(0), marginalMs(1), marginalMs(2)]
-      return { fixed: one.cpu, marginal, steps: `${instance.name} ${many.stepsPerRun.map(formatCount).join(' and ')}` }
+      const [few, many] = [measureRuns(peers, instance, FEW_RUNS), measureRuns(peers, instance, MANY_RUNS)]
+      return {
+        ...splitCosts(few.cpu, many.cpu),
+        steps: `${instance.name} ${many.stepsPerRun.map(formatCount).join(' and ')}`,
+      }
     })
     const about =
-      `The specifications of the large searches, with at most ${DEPTH} steps in a run. The fixed cost is that of a whole process ` +
-      `with one run, on one thread. The marginal cost is what each further run adds up to ${formatCount(RUNS)}, so it includes ` +
-      `warming up. Each is measured once. Mean steps of a run in Quint and Faultline: ${results.map(({ steps }) => steps).join(', ')}. ` +
+      `The specifications of the large searches, with at most ${DEPTH} steps in a run. Whole processes on one thread are measured ` +
+      `once with ${FEW_RUNS} runs and once with ${formatCount(MANY_RUNS)}. The marginal cost of a run is the slope between the two, so it includes ` +
+      `warming up, and the fixed cost is the rest. Mean steps of a run in Quint and Faultline: ${results.map(({ steps }) => steps).join(', ')}. ` +
       'TLC does not report an exact mean.'
     const measures = [
       { name: 'fixed cost', unit: 's CPU', figures: results.map(({ fixed }) => fixed) },

@@ -2,7 +2,7 @@
  * The specifications that are compared with TLC and Quint. Each is written three times in `specifications/`, with the same
  * constants, actions and invariant. No action of theirs leaves the state unchanged, since only the peers would count such a step.
  */
-import { cpSync } from 'node:fs'
+import { cpSync, readdirSync } from 'node:fs'
 import { COMMAND, peerSource, withTemporaryFolder } from '../paths.js'
 import { timeProcess } from '../timed.js'
 
@@ -73,12 +73,10 @@ export const assignmentsOf = (
 export function withModels<T>(source: 'specifications' | 'random/choices', action: (folder: string) => T): T {
   return withTemporaryFolder((folder) => {
     cpSync(peerSource(source), folder, { recursive: true })
-    // The first command after a build fills the bytecode cache.
-    timeProcess(
-      process.execPath,
-      [COMMAND, 'exhaust', 'specs/two-phase-commit', '--workers', '1', '--no-database'],
-      folder,
-    )
+    // The first check of a user's file after a build fills the caches of compiled code.
+    const model = readdirSync(folder).find((name) => name.endsWith('.ts'))!
+    const flags = '--runs 100 --states 0 --guided 0 --workers 1 --no-database'.split(' ')
+    timeProcess(process.execPath, [COMMAND, 'check', model, ...flags], folder)
     return action(folder)
   })
 }
