@@ -11,7 +11,7 @@ import { searchPastDeadlines } from '../../bounded/index.js'
 import type { PropertyVerdict } from '../../judging/results.js'
 import { diffConfig, isSameValue } from '../../vary/config-patches.js'
 import { findScenarioChange } from '../rechecks/scenario.js'
-import { conditionsOf, TRIAL_BATCH_RUNS, Trial } from '../rechecks/trial.js'
+import { trialConditionsOf, TRIAL_BATCH_RUNS, Trial } from '../rechecks/trial.js'
 import { DEFAULT_RECHECK, type RecheckBudget } from './effort.js'
 import type { ConfigPatch, RecheckBound, RejectedRemedy, RemedyRejection, VerifiedRemedy } from './result.js'
 
@@ -212,7 +212,7 @@ export class Rechecker {
   }
 
   #trial(given: FailingScenario, trace: Trace): Trial {
-    const { system, seed, depth } = conditionsOf(trace, given, this.#system.cluster.declaredHorizon ?? 0)
+    const { system, seed, depth } = trialConditionsOf(trace, given, this.#system.cluster.declaredHorizon ?? 0)
     const key = JSON.stringify([system, seed, depth])
     const known = this.#trials.get(key)
     if (known !== undefined) return known

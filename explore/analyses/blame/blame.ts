@@ -17,7 +17,7 @@ import {
 } from '../rechecks/changes.js'
 import { unlessBroken } from '../rechecks/counterpart.js'
 import { findScenarioChange } from '../rechecks/scenario.js'
-import { type CleanSearch, type Failure, isTrace } from './failure.js'
+import { type CleanSearch, type FailingDesign, isTrace } from './failure.js'
 import { stepNamesOf } from './ingredients.js'
 
 export interface BlameResult {
@@ -38,7 +38,7 @@ const SEARCHES_MAX = 4
 /** In units of the effort of one search. A search that ends early leaves the rest to the later ones, and none gets less than `least`. */
 const SHARES = { total: 1.3, least: 0.2 }
 
-export function findBlame(failure: Failure, { base, triesSettings }: BlameOptions): BlameResult {
+export function findBlame(failure: FailingDesign, { base, triesSettings }: BlameOptions): BlameResult {
   const { protocol, trace: first } = failure.options
   if (!failure.survives(first)) return { repairs: [], searches: 0 }
   const kinds = [
@@ -81,7 +81,7 @@ export function findBlame(failure: Failure, { base, triesSettings }: BlameOption
 }
 
 /** For each role, one forgotten field that prevents the counterexample if it is durable, or else all of them. */
-function withFieldsKept(failure: Failure): ChangedDesign[] {
+function withFieldsKept(failure: FailingDesign): ChangedDesign[] {
   const { protocol, trace } = failure.options
   if (protocol.definition.runtime !== undefined) return []
   return forgottenFields(trace, protocol).map(({ role, fields: all }) => {
@@ -95,7 +95,7 @@ function withFieldsKept(failure: Failure): ChangedDesign[] {
 
 /** A setting that takes away a node, an operation or a fault prevents a run without repairing anything. */
 const keepsScenario =
-  ({ system: { cluster }, options: { protocol, setting } }: Failure) =>
+  ({ system: { cluster }, options: { protocol, setting } }: FailingDesign) =>
   ({ patch }: ChangedDesign): boolean =>
     unlessBroken(() => {
       const changed = new System(protocol, { ...setting, config: { ...cluster.config, ...patch }, checkPurity: false })

@@ -13,7 +13,7 @@ import { checkedTrace } from '../../judging/recorded.js'
 import { lassoTrace } from '../../liveness/graph/index.js'
 import { endsInStall, stallTrace } from '../../liveness/progress/index.js'
 import { counterpartOf, isFiniteViolation, unlessBroken } from '../rechecks/counterpart.js'
-import { conditionsOf, Trial } from '../rechecks/trial.js'
+import { trialConditionsOf, Trial } from '../rechecks/trial.js'
 
 /** The limits of one search. All are counts, so its result is the same on every machine. */
 export interface ShortEffort {
@@ -56,7 +56,7 @@ export interface FailureOptions {
 const BATCH_RUNS = 10
 const CONTINUATIONS = 5
 
-export class Failure {
+export class FailingDesign {
   readonly system: System
   /** The work of all searches so far, in units of the effort of one. */
   spent = 0
@@ -74,7 +74,7 @@ export class Failure {
     const { cluster } = this.system
     const config = patch === undefined ? setting.config : { ...cluster.config, ...patch }
     const given = { ...setting, config, faults: { ...setting.faults, ...budgets }, checkPurity: false }
-    const conditions = conditionsOf(trace, given, cluster.declaredHorizon ?? 0)
+    const conditions = trialConditionsOf(trace, given, cluster.declaredHorizon ?? 0)
     return unlessBroken(() => {
       const { protocol, property } = judged(altered ?? this.options.protocol)
       // A machine has no rollouts, so its runs get their work.

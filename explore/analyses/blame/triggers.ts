@@ -5,7 +5,7 @@
 import { isLiveness } from '../../../kernel/base/property-kinds/index.js'
 import type { Trace } from '../../../traces/index.js'
 import { isFiniteViolation } from '../rechecks/counterpart.js'
-import { type CleanSearch, type Failure, isTrace } from './failure.js'
+import { type CleanSearch, type FailingDesign, isTrace } from './failure.js'
 import { ingredientsOf, isTimer, withoutTimers } from './ingredients.js'
 
 export interface TriggerResult {
@@ -25,7 +25,7 @@ const SEARCHES_MAX = 16
 
 const isSubset = (a: readonly string[], b: readonly string[]): boolean => a.every((each) => b.includes(each))
 
-export function findTriggers(failure: Failure): TriggerResult {
+export function findTriggers(failure: FailingDesign): TriggerResult {
   const { trace: first } = failure.options
   const listsTimers = isFiniteViolation(first) && !isLiveness(first.property)
   const triggerOf = (trace: Trace) => ({

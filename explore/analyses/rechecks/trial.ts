@@ -74,7 +74,7 @@ export interface TrialSearch {
   readonly report: SearchReport
 }
 
-export interface TrialResult {
+export interface RecheckOutcome {
   readonly isViolated: boolean
   /** Whether some run could not finish, which may or may not be a violation. */
   readonly hasStall: boolean
@@ -87,7 +87,7 @@ const WORK_PER_CALL = 5
 const WALK_STEPS = 2_000
 
 /** Gives a trial the counterexample's stream of random values. Its clock goes as far, and makes the same leaps. */
-export function conditionsOf<Setting extends SystemOptions>(trace: Trace, given: Setting, horizon = 0) {
+export function trialConditionsOf<Setting extends SystemOptions>(trace: Trace, given: Setting, horizon = 0) {
   const { origin, steps, stream } = trace
   const scenario = { ...given, stream }
   const time = extendedClockOf(steps.map(({ event }) => event))
@@ -129,7 +129,7 @@ export class Trial implements SamplingContext {
    * Looks for a violation of `property` or of one of `others` in random runs, and then for one of `property` in a search. Throws
    * `ModelError` if a handler fails.
    */
-  recheck(property: AnyProperty, effort: TrialEffort, others: readonly AnyProperty[] = []): TrialResult {
+  recheck(property: AnyProperty, effort: TrialEffort, others: readonly AnyProperty[] = []): RecheckOutcome {
     const all = [property, ...others]
     const violated = { isViolated: true, hasStall: false }
     if (all.some((each) => this.findRun(each, effort.runs) !== undefined)) return violated
@@ -276,7 +276,8 @@ export class Trial implements SamplingContext {
         this.ledger.add(...factsOfSearch(each, report, { limit: report.distinct }))
       }
       if (!keepsCounterexamples || !this.ledger.hasWitness(property.name)) return
-      const trace = search.counterexample(property.name, { modelFile: null })
+      // Shrinking could put a forbidden event in the place of another.
+      const trace = search.counterexample(property.name, { modelFile: null, shouldStop: () => mayHappen !== undefined })
       this.#counterexamples.set(property.name, () => trace)
     } finally {
       search.release()

@@ -2,7 +2,7 @@
 import { recordFailures } from '../../../explore/analyses/assertions/index.js'
 import {
   type BlameResult,
-  Failure,
+  FailingDesign,
   findBlame,
   findTriggers,
   ingredientsOf,
@@ -56,7 +56,7 @@ export async function answerBlameJob(
       ? recordFailures(failureKindNamed(name), design, () => new System(design, setting))
       : { protocol: design, property: suite.properties.find((each) => each.name === name)! }
   const answer = () => {
-    const failure = new Failure({ protocol, setting, trace, judged, effort, shouldStop })
+    const failure = new FailingDesign({ protocol, setting, trace, judged, effort, shouldStop })
     if (job.type === 'triggers') return findTriggers(failure)
     // The handlers of a copy work on states of their own classes, so those of its original cannot take their place.
     const isVariant = suite.copiedFrom === undefined && protocol.variant !== null

@@ -11,7 +11,7 @@ import {
 } from '../../../kernel/base/events/index.js'
 import { countOfBudget } from '../wording/faults-text.js'
 
-export type Faults = { readonly [name in BudgetName]?: number }
+export type RowBudgets = { readonly [name in BudgetName]?: number }
 
 export interface FaultKind {
   /** The budget that must be spent for the row to mean anything. */
@@ -19,13 +19,13 @@ export interface FaultKind {
   /** Set if its recovery never comes. It then cannot be combined with others, since they share the budget of that recovery. */
   readonly isPermanent?: true
   label(times: number): string
-  faults(times: number): Faults
+  faults(times: number): RowBudgets
 }
 
 /** The budgets that a row replaces. The bounds are not among them. */
 export const FAULT_BUDGETS: readonly BudgetName[] = BUDGETS.filter((name) => !isBound(name))
 
-function withRecoveries(faults: Faults): Faults {
+function withRecoveries(faults: RowBudgets): RowBudgets {
   const recoveries = RECOVERIES.map((name) => [name, recoveriesNeeded(faults, name)]).filter(([, times]) => times !== 0)
   return { ...faults, ...Object.fromEntries(recoveries) }
 }
@@ -45,7 +45,7 @@ function kindsOf(name: BudgetName): FaultKind[] {
         faults: (times) => withRecoveries({ [first!]: times, [name]: Infinity }),
       },
     ]
-  const faults = (times: number): Faults => withRecoveries({ ...(first && { [first]: times }), [name]: times })
+  const faults = (times: number): RowBudgets => withRecoveries({ ...(first && { [first]: times }), [name]: times })
   if (first !== undefined || recovery === null || eventOfBudget(recovery).isImplied)
     return [{ name, label: (times) => countOfBudget(name, times), faults }]
   return [
@@ -67,5 +67,5 @@ export const faultKinds = (): FaultKind[] => {
 }
 
 /** Allows each of the kinds once in the same run. Those that need a crash share one. */
-export const oneOfEach = (kinds: readonly FaultKind[]): Faults =>
+export const oneOfEach = (kinds: readonly FaultKind[]): RowBudgets =>
   Object.assign({}, ...kinds.map((kind) => kind.faults(1)))

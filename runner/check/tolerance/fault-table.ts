@@ -19,7 +19,7 @@ import { checkEvidence } from '../summary.js'
 import { TargetCheck } from '../target-check.js'
 import { allProperties, keepProperties, type TargetOutcome } from '../target-outcome.js'
 import { commandInSetting } from '../wording/commands.js'
-import { FAULT_BUDGETS, type FaultKind, type Faults, faultKinds, oneOfEach } from './fault-kinds.js'
+import { FAULT_BUDGETS, type FaultKind, type RowBudgets, faultKinds, oneOfEach } from './fault-kinds.js'
 import type { FaultRowOutput, FaultTableOutput } from './result.js'
 import { isPassingRow } from './wording.js'
 
@@ -70,12 +70,12 @@ class RowChecker {
   ) {}
 
   /** False for a fault that needs something which the model lacks, such as a clock. */
-  canDeclare(faults: Faults): boolean {
+  canDeclare(faults: RowBudgets): boolean {
     return !(this.#clusterWith(faults) instanceof ModelError)
   }
 
   /** `exercised` is the budget that the row is about. The runs of the row `fewer` are runs of this one too. */
-  async check(label: string, faults: Faults, exercised?: BudgetName, fewer?: FaultRowOutput): Promise<FaultRowOutput> {
+  async check(label: string, faults: RowBudgets, exercised?: BudgetName, fewer?: FaultRowOutput): Promise<FaultRowOutput> {
     const overrides = this.#overridesFor(faults)
     const subject = { label, faults: budgetsJson(faults as Budgets), properties: [] }
     const cluster = this.#clusterWith(faults)
@@ -106,12 +106,12 @@ class RowChecker {
   }
 
   /** Only the budgets that would otherwise be above 0 are named, which keeps the command short. */
-  #overridesFor(faults: Faults): Record<string, number> {
+  #overridesFor(faults: RowBudgets): Record<string, number> {
     const zeros = FAULT_BUDGETS.filter((name) => this.declared[name] > 0 || (name === 'unsent' && faults.crash))
     return { ...this.flags.faults, ...Object.fromEntries(zeros.map((name) => [name, 0])), ...faults }
   }
 
-  #clusterWith(faults: Faults) {
+  #clusterWith(faults: RowBudgets) {
     const { protocol, config } = this.target
     return catchModelError(() => buildCluster(protocol, { config, faults: this.#overridesFor(faults) }))
   }
