@@ -4,6 +4,7 @@ import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { collectLicences } from '../../tools/licences.mjs'
 import { BROWSER, build, bundleWorker, ROOT } from './bundle-worker.mjs'
+import { playgroundSourcesOf } from './sources.ts'
 
 const at = (path) => join(import.meta.dirname, path)
 const read = (path) => readFileSync(at(path), 'utf8')
@@ -17,8 +18,8 @@ function examples() {
     ]),
   )
   return [['../README.md', 'Payments'], ...pages].flatMap(([page, title]) => {
-    const blocks = read(`../../docs/${page}`).matchAll(/^```ts playground\n(\/\/ (\S+)\.ts\n[\s\S]*?)^```$/gm)
-    return [...blocks].map(([, source, file], i) => {
+    return playgroundSourcesOf(read(`../../docs/${page}`)).map((source, i) => {
+      const [, file] = /^\/\/ (\S+)\.ts\n/.exec(source)
       // A page of the tour is named after its first model, and a topic is not.
       const isNamedByPage = i === 0 && !page.startsWith('topics/')
       return { title: isNamedByPage ? title : file[0].toUpperCase() + file.slice(1).replaceAll('-', ' '), source }

@@ -4,6 +4,7 @@ import { join, sep } from 'node:path'
 import { inflateRawSync } from 'node:zlib'
 import { marked } from 'marked'
 import { beforeAll, expect, test } from 'vitest'
+import { playgroundSourcesOf } from '../../site/playground/sources.js'
 import { filesBelow } from '../tidy/source.js'
 import { builtSite } from './serve.js'
 
@@ -80,7 +81,7 @@ test('every page has the text that GitHub shows, including angle brackets and br
 
 test('the link of each playground block holds its source', () => {
   for (const { path, text } of manual) {
-    const sources = [...text.matchAll(/^```ts playground\n(.*?)^```$/gms)].map(([, source]) => source)
+    const sources = playgroundSourcesOf(text)
     const linked = valuesOf(pageOf(path), 'a', 'href').flatMap((href) => href.split('#model=').slice(1))
     expect(linked.map((model) => inflateRawSync(Buffer.from(model, 'base64url')).toString())).toEqual(sources)
   }

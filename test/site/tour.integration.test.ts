@@ -68,7 +68,7 @@ test.each(tourModels())('$file has the results of the command line, before and a
 
 test("the tutorial's model opens in the playground", async () => {
   const page = 'docs/guide/tutorial.md'
-  const source = `${blocks(page, 'ts')[0]!.trimEnd()}\n`
+  const source = blocks(page, 'ts').slice(0, 2).join('\n')
   const expected = await commandLine('check', /^\/\/ (\S+)/.exec(source)![1]!, source)
   const { status, report } = await press((await openInPage(page)).playground, 'Check')
   expect({ status, report: comparable(report) }).toEqual({ status: 'failed', report: expected.report })

@@ -2,7 +2,7 @@
  * Follows the tutorial and the README in order: writes each file, applies each edit and runs each command, whether it is in a
  * shell block, a workflow or a sentence.
  */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { marked, type Token, type Tokens } from 'marked'
 import { parse } from 'shell-quote'
@@ -14,7 +14,7 @@ import { type Ended, faultline, LONG, quickly } from '../run.js'
 /** These build or install the package, as the tests in test/package/ and start.integration.test.ts do. */
 const INSTALLS = /^(npm ci( && npm start)?|npm test|npm pack|npm install|(npm install|pnpm add|yarn add) .*)$/
 
-type Step = { readonly command: string; output?: string } | { readonly diff: string }
+type Step = { readonly command: string; output?: string } | { readonly diff: string } | { readonly more: string }
 
 const withoutComment = (line: string): string => line.replace(/\s+# .*/, '').trim()
 
@@ -31,8 +31,9 @@ function stepsOf(markdown: string, subcommands: readonly string[]): Step[] {
       else if (subcommands.includes(first!) && rest.length > 0) add([`faultline ${text}`])
       else if (/(^|\s)--\w/.test(text)) throw new Error(`expected a whole command, got ${text}`)
     }
-    if (type !== 'code' || /^ts( playground)?$/.test(lang)) return
-    if (lang === 'diff') steps.push({ diff: text })
+    if (type !== 'code') return
+    if (/^ts( playground)?$/.test(lang)) steps.push(...(text.startsWith('// ') ? [] : [{ more: text }]))
+    else if (lang === 'diff') steps.push({ diff: text })
     else if (lang === 'text') Object.assign(steps.at(-1)!, { output: text })
     else if (lang === 'yaml') add([...text.matchAll(/\brun: (.*)/g)].map(([, line]) => line!))
     // The files that a page shows are in its first folder, so a block's `cd` ends with that block.
@@ -80,9 +81,12 @@ for (const [page, outputCount] of [
     const model = join(cwd, /^\/\/ (\S+)/.exec(blocks(page, 'ts')[0]!)![1]!)
     const steps = stepsOf(read(page), await subcommands())
     expect(steps.filter((step) => 'output' in step)).toHaveLength(outputCount)
+    // The reader has only the first block until the page continues it.
+    writeFileSync(model, blocks(page, 'ts')[0]!)
     let isFixed = false
     for (const step of steps) {
-      if ('diff' in step) {
+      if ('more' in step) appendFileSync(model, `\n${step.more}\n`)
+      else if ('diff' in step) {
         const [before, after] = step.diff.split('\n').map((line) => line.slice(1))
         const source = readFileSync(model, 'utf8')
         expect(source).toContain(before)
