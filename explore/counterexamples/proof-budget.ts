@@ -9,7 +9,7 @@ export const PROOF_STATES = 200_000
 /** Setting up a search takes about as long as finding this many states. */
 export const SETUP_WORK = 3_000
 /** So does a call of the user's code that no cache answers. */
-export const CALL_WORK = 5
+export const PROOF_CALL_WORK = 5
 
 /**
  * The share of the searches while the user waits for the counterexample. Those of a protocol get more, because they also simplify its
@@ -36,7 +36,7 @@ export interface ProofOptions {
   readonly searchWorkers?: SearchWorkers | undefined
 }
 
-export interface SearchResult {
+export interface ShorterRunSearch {
   /** Whether the search proved that no run in its scope violates the property in fewer steps. */
   readonly isShortest: boolean
   readonly states: number

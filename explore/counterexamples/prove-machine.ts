@@ -4,12 +4,19 @@ import type { AnyProperty } from '../../properties/index.js'
 import { machineTraceOf, runOfMachineTrace } from '../../traces/machine/index.js'
 import { coveredSteps } from '../exhaustive/explicit/conclude.js'
 import { searchOf } from '../exhaustive/sound-search.js'
-import { CALL_WORK, PROOF_STATES, type ProofOptions, type SearchResult, SETUP_WORK, willExceedLimit } from './proof-budget.js'
+import {
+  PROOF_CALL_WORK,
+  PROOF_STATES,
+  type ProofOptions,
+  SETUP_WORK,
+  type ShorterRunSearch,
+  willExceedLimit,
+} from './proof-budget.js'
 
 /** This engine finds a state several times as fast as that of a protocol. */
 const STATE_WORK = 0.25
 /** The first states of any search need many calls, so their cost predicts nothing until this much work, or this part of it, is spent. */
-const WARM_UP = { work: 50_000, part: 0.25 }
+const WARM_UP = { work: 50_000, part: 1 / 12 }
 /** A search of costly states is given up more readily, since a wrong guess would waste seconds. */
 const GROWTH_PART = 3 / 4
 /** The most work of one search, for each state of its limit. A limit below the default counts as that. */
@@ -21,7 +28,7 @@ export function searchMachine(
   length: number,
   property: AnyProperty,
   { states, budget, shouldStop, searchWorkers }: ProofOptions,
-): SearchResult {
+): ShorterRunSearch {
   const { protocol, configName, config } = system.cluster
   const depth = length - systemKind(system).setupSteps(system)
   const workMax = Math.min(WORK_PER_STATE * Math.max(states, PROOF_STATES), budget?.workLeft('search') ?? Infinity)
@@ -38,7 +45,7 @@ export function searchMachine(
     const { levels, set, cut } = search.search
     // Workers may call actions past the state limit, and the result must not depend on them.
     if (cut !== undefined) return undefined
-    work = STATE_WORK * set.size + CALL_WORK * search.report().handlerCalls
+    work = STATE_WORK * set.size + PROOF_CALL_WORK * search.report().handlerCalls
     if (willExceedLimit(levels, depth, states)) return 'too many states'
     const isHopeless = work > warmUp && willExceedLimit(levels, depth, (set.size * workMax) / work, GROWTH_PART)
     if (work <= workMax && !isHopeless) return undefined

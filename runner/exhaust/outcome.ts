@@ -21,7 +21,7 @@ export interface ExhaustOutcome
   extends SearchResult,
     AdvisedOutcome,
     Pick<TargetOutcome, SharedFields | 'laterSearches' | 'otherStreams' | 'assumptionAdvice'> {
-  readonly limits: SearchLimits
+  readonly limits: Pick<SearchLimits, 'depth' | 'states'>
   /** Whether this is the search that the suite declares, without overriding flags. */
   readonly isDeclared: boolean
   readonly properties: readonly ExhaustVerdict[]

@@ -15,7 +15,7 @@ import { urgentViolations } from '../early-violations.js'
 import type { CheckedProperty } from '../result.js'
 import { tryAssumptions, tryAssumptionsOf } from './assumptions.js'
 import { phaseMemory } from './memory.js'
-import { findingText, shortenReported, shrinkFinding } from './shrink.js'
+import { announcementOf, shortenReported, shrinkFinding } from './shrink.js'
 
 export const reportViolations: CheckPhase = {
   isMandatory: true,
@@ -38,7 +38,7 @@ async function showingMeanwhile(state: CheckState, properties: readonly CheckedP
     const trace = state.ledger.finding(property)?.trace
     if (trace === undefined || announced.has(property.name)) return []
     announced.add(property.name)
-    return announceFinding(`${findingText(trace)}\nTrying whether an assumption rules it out`)
+    return announceFinding(`${announcementOf(trace)}\nTrying whether an assumption rules it out`)
   })
   try {
     await trial()

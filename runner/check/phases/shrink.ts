@@ -142,7 +142,7 @@ async function shrink(
   let mayBeShortened: boolean | undefined
   const first = isPrompt ? { ...request, isPrompt } : request
   const job = pool.run({ type: 'counterexample', target, request: first }, (unproved) => {
-    if (isUnexpected && trace === undefined) announcements.push(announceFinding(findingText(unproved)))
+    if (isUnexpected && trace === undefined) announcements.push(announceFinding(announcementOf(unproved)))
     trace = unproved
   })
   try {
@@ -169,7 +169,7 @@ async function shrink(
 const withFirstOrigin = (trace: Trace, { firstFound }: WitnessFact | StallFact): Trace =>
   firstFound ? { ...trace, origin: { ...trace.origin, ...firstFound } } : trace
 
-export const findingText = (trace: Trace): string =>
+export const announcementOf = (trace: Trace): string =>
   [
     `found: '${propertyTitle(trace.property)}' fails after ${trace.steps.length} steps`,
     ...sentencesOf(trace).map(({ parts }) => `  ${partsToProse(parts)}`),
