@@ -12,6 +12,7 @@ import {
   type ErasedStep,
   type Repeat,
 } from '../../../kernel/machine-adapter/internal.js'
+import { calleeNameOf, closest, keyName, type SyntaxNode } from '../../../kernel/user-code/source/index.js'
 import type { CodeRecorder, ProbeListener, Probes } from './probes.js'
 
 type Variable = MachineSystem['layout']['variables'][number]
@@ -30,6 +31,15 @@ const withKeyFunctions =
     return result
   }
 
+/** Whether a node is the list of a suite's properties, or a machine's constraint or symmetry. No action runs their code. */
+function isJudgingCode(node: SyntaxNode): boolean {
+  const { role, parent } = node
+  if (role === 'CallExpression.arguments')
+    return calleeNameOf(parent) === 'machineSuite' && parent.arguments![0] !== node
+  const isOption = role === 'ObjectExpression.properties' && calleeNameOf(parent.parent) === 'machine'
+  return isOption && ['constraint', 'symmetric'].includes(keyName(node) ?? '')
+}
+
 /** The copy in one configuration. */
 interface CopiedSystem {
   /** By label. */
@@ -40,6 +50,8 @@ interface CopiedSystem {
 export class ReachedActions implements CodeRecorder, ActionListener {
   readonly model: string
   readonly #isReached: Uint8Array
+  /** The sites that an action may still reach for the first time. */
+  readonly #unreached: Set<number>
   /** By configuration. */
   readonly #systems = new WeakMap<object, CopiedSystem>()
   /** False once the copy has behaved differently, or a call could not be repeated. */
@@ -53,6 +65,9 @@ export class ReachedActions implements CodeRecorder, ActionListener {
   ) {
     this.model = copy.name
     this.#isReached = new Uint8Array(probes.sites.length)
+    this.#unreached = new Set(
+      probes.sites.keys().filter((id) => !isJudgingCode(closest(probes.sites[id]!.node, isJudgingCode))),
+    )
   }
 
   start(): void {
@@ -70,6 +85,8 @@ export class ReachedActions implements CodeRecorder, ActionListener {
     isEnabled: boolean,
     repeat: Repeat | undefined,
   ): void {
+    // A further call could add nothing. Shared tables need the ids that it would take, though.
+    if (this.#unreached.size === 0 && this.#isReached.length > 0 && this.tables === 'own') return
     this.#isFaithful &&= repeat !== undefined
     if (!this.#isFaithful) return
     try {
@@ -104,6 +121,7 @@ export class ReachedActions implements CodeRecorder, ActionListener {
 
   readonly #listener: ProbeListener = {
     reach: (_, id) => {
+      if (this.#isReached[id] === 0) this.#unreached.delete(id)
       this.#isReached[id] = 1
     },
     compareIdentity: () => {

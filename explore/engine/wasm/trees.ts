@@ -24,6 +24,13 @@ const COUNT: u32 = WIDE - 2
 const EXCEEDS: u32 = WIDE - 3
 const NOVELTY: u32 = WIDE - 4
 const MASKS: usize = FORK + 8
+/**
+ * A machine's `WIDE` fork has two more words: its number of branches, and the address of an array that repeats those of the small
+ * values, once it has several. Its own address is not a multiple of 8, unlike that of such a fork in an earlier release's checkpoint.
+ */
+const INDEXED: usize = 4
+const INDEXED_FROM: u32 = 4
+const INDEXED_VALUES: u32 = 128
 /** The identity projection. Other projections are ids of registered changes. */
 const IDENTITY: u32 = NO_NUMBER
 /** Projections of a node: its inbox, and whether the inbox is empty. */
@@ -110,6 +117,12 @@ function branchOf(fork: usize, row: usize): u32 {
   const mask = load<u32>(fork, 8)
   const value = load<u32>(row + load<usize>(fork))
   if (mask < NOVELTY) return load<u32>(fork + ((<usize>((value >> load<u32>(fork, 4)) & mask)) << 2), FORK)
+  if ((fork & INDEXED) !== 0 && value < INDEXED_VALUES && load<u32>(fork, FORK + 4) !== 0)
+    return load<u32>(load<usize>(fork, FORK + 4) + ((<usize>value) << 2))
+  return otherBranchOf(fork, row, mask)
+}
+
+function otherBranchOf(fork: usize, row: usize, mask: u32): u32 {
   if (mask <= EXCEEDS) return load<u32>(testedBranchOf(fork, row))
   const branch = get(BRANCHES, <u32>fork, hashKeyOf(fork, row))
   return branch === NO_NUMBER ? UNKNOWN : branch
@@ -183,7 +196,10 @@ function isForkOn(at: u32, read: usize, masks: usize): bool {
 function forkAt(read: usize, masks: usize): u32 {
   const mask = load<u32>(read, 8)
   const bytes = maskBytesOf(read)
-  const fork = allocate(mask >= BITS ? FORK : mask >= NOVELTY ? MASKS + bytes : FORK + ((<usize>mask + 1) << 2))
+  const fork =
+    mask === WIDE && load<u32>(ACTIONS) > 0
+      ? allocate(INDEXED + FORK + 8) + INDEXED
+      : allocate(mask >= BITS ? FORK : mask >= NOVELTY ? MASKS + bytes : FORK + ((<usize>mask + 1) << 2))
   memory.copy(fork, read, FORK)
   memory.copy(fork + MASKS, masks, bytes)
   return <u32>fork
@@ -205,5 +221,19 @@ function attach(tree: u32, fork: usize, row: usize, former: u32, next: u32): u32
   else if (mask <= EXCEEDS) store<u32>(testedBranchOf(fork, row), next)
   else if (former === UNKNOWN) put(BRANCHES, <u32>fork, hashKeyOf(fork, row), next)
   else replace(BRANCHES, <u32>fork, hashKeyOf(fork, row), next)
+  if ((fork & INDEXED) !== 0 && value < INDEXED_VALUES) indexBranch(fork, value, next)
   return next
+}
+
+function indexBranch(fork: usize, value: u32, next: u32): void {
+  const count = load<u32>(fork, FORK) + 1
+  store<u32>(fork, count, FORK)
+  if (count > INDEXED_FROM) store<u32>(load<usize>(fork, FORK + 4) + ((<usize>value) << 2), next)
+  if (count !== INDEXED_FROM) return
+  const branches = allocate(INDEXED_VALUES << 2)
+  for (let other: u32 = 0; other < INDEXED_VALUES; other++) {
+    const branch = get(BRANCHES, <u32>fork, other)
+    if (branch !== NO_NUMBER) store<u32>(branches + ((<usize>other) << 2), branch)
+  }
+  store<usize>(fork, branches, FORK + 4)
 }

@@ -69,7 +69,7 @@ export class Selection implements Subset {
   }
 
   /** Returns `undefined` unless its entries are certain to have the order that they have in the state. */
-  listInOrderOfState(): Entry[] | undefined {
+  listInOrderOfState(): readonly Entry[] | undefined {
     return this.origin === 'edit' ? undefined : this.reader.list(this.masks)
   }
 

@@ -67,15 +67,11 @@ export class SlotReader {
   }
 
   /** Lists the entries under the masks. Returns `undefined` if equal hashes make their order depend on the whole collection. */
-  list(masks: Bits): Entry[] | undefined {
+  list(masks: Bits): readonly Entry[] | undefined {
     const { slots } = this
-    const positions = slots.positionsIn(this.#readAll(masks))
-    if (positions.length < 2) return slots.entriesAt(positions)
-    const order = this.#order()
-    slots.sort(positions, order)
-    const hashAt = (i: number): number => slots.keys.hashes[slots.slotAt(positions[i]!)]!
-    if (order === 'hash') for (let i = 1; i < positions.length; i++) if (hashAt(i) === hashAt(i - 1)) return undefined
-    return slots.entriesAt(positions)
+    const bits = this.#readAll(masks)
+    const hasSeveral = project(bits, { kind: 'exceeds', word: 0, masks: bits, floor: 1 }) === 1
+    return slots.list(bits, hasSeveral ? this.#order() : 'content')
   }
 
   /** Reads all entries, and returns the value in its normal form. */

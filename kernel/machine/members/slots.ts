@@ -13,6 +13,9 @@ import { type KeyOrder, KeyTable } from './key-table.js'
 export const BITS_PER_WORD = 30
 export const ALL_BITS = (1 << BITS_PER_WORD) - 1
 
+/** A shorter list is not worth the place of a longer one. */
+const CACHED_LIST_MIN = 3
+
 /** Checkpoints store these fields by name. */
 export interface SlotPlan {
   readonly kind: 'set' | 'map'
@@ -39,6 +42,7 @@ export class Slots {
   growth = 0
   /** What there has been too little room for. */
   readonly lacks = { keys: false, values: false }
+  #lastList: { readonly bits: Bits; readonly order: KeyOrder; readonly entries: readonly Entry[] } | undefined
   readonly #perWord: number
   readonly #slotMask: number
 
@@ -52,7 +56,9 @@ export class Slots {
   }
 
   none(): number[] {
-    return new Array<number>(this.plan.words).fill(0)
+    const bits: number[] = []
+    for (let word = 0; word < this.plan.words; word++) bits.push(0)
+    return bits
   }
 
   wordOf(slot: number): number {
@@ -99,6 +105,19 @@ export class Slots {
   sort(positions: number[], order: KeyOrder): number[] {
     const ranks = this.keys.ranksIn(order)
     return positions.sort((a, b) => ranks[this.slotAt(a)]! - ranks[this.slotAt(b)]!)
+  }
+
+  /** Returns `undefined` if the order is by hash, and two of the keys have the same. */
+  list(bits: Bits, order: KeyOrder): readonly Entry[] | undefined {
+    // The actions of one state often list the same large collection.
+    const last = this.#lastList
+    if (last?.order === order && last.bits.every((word, i) => word === bits[i])) return last.entries
+    const positions = this.sort(this.positionsIn(bits), order)
+    const hashAt = (i: number): number => this.keys.hashes[this.slotAt(positions[i]!)]!
+    if (order === 'hash') for (let i = 1; i < positions.length; i++) if (hashAt(i) === hashAt(i - 1)) return undefined
+    const entries = this.entriesAt(positions)
+    if (entries.length > CACHED_LIST_MIN) this.#lastList = { bits, order, entries }
+    return entries
   }
 
   /** Returns the position of an entry, or -1 if it does not fit. Call it with the guards off. */

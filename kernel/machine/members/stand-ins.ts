@@ -43,7 +43,7 @@ function select(owner: StandIn, [predicate, context]: readonly unknown[], method
 }
 
 function iteratorOver(entries: readonly Entry[], type: number, isReversed = false): Iterator<unknown> {
-  const items = entries.map(([key, value]) => (type === KEYS ? key : type === VALUES ? value : [key, value]))
+  const items = entries.map((entry) => (type === KEYS || type === VALUES ? entry[type] : [...entry]))
   return (Seq.Indexed(items) as unknown as Methods).__iterator!(VALUES, isReversed) as Iterator<unknown>
 }
 
@@ -60,8 +60,8 @@ function commonMethods(base: Methods): object & ThisType<StandIn> {
     __iterate(visit: Visitor, isReversed?: boolean): number {
       const entries = this[STAND_IN].entries()
       for (let i = 0; i < entries.length; i++) {
-        const [key, value] = entries[isReversed ? entries.length - 1 - i : i]!
-        if (visit(value, key, this) === false) return i + 1
+        const entry = entries[isReversed ? entries.length - 1 - i : i]!
+        if (visit(entry[1], entry[0], this) === false) return i + 1
       }
       return entries.length
     },
