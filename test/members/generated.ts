@@ -150,6 +150,22 @@ const ORDERED_EFFECTS: readonly Effect[] = [
         .values(),
     ),
   }),
+  ({ bag }, node) => ({
+    x: fold(
+      bag
+        .keySeq()
+        .filter((m) => m.to !== node)
+        .map((m, i) => codeOf(m) + i),
+    ),
+  }),
+  ({ bag }, node) => ({
+    x: codeOf(
+      bag
+        .keySeq()
+        .filter((m) => m.to === node)
+        .maxBy((m) => m.n),
+    ),
+  }),
   ({ logs }) => ({ x: fold(logs.toList().map((log) => log.size)) }),
 ]
 

@@ -155,7 +155,19 @@ function withSelection(keys: Methods, resolve: () => Selection | null | undefine
     const selection = context === undefined ? resolve() : undefined
     return selection === null ? null : selection?.filter({ predicate, method, wanted })
   }
+  const listed = (isReversed: unknown): Methods | undefined => {
+    // A filtered Seq numbers its items in its own way when it is reversed.
+    const selection = isReversed ? undefined : resolve()
+    const entries = selection === null ? [] : selection?.listInOrderOfState()
+    return entries && (Seq.Indexed(entries.map(([key]) => key)) as unknown as Methods)
+  }
+  const [iterate, iterator] = [keys.__iterate!, keys.__iterator!]
   const methods = {
+    __iterate: (visit: unknown, isReversed: unknown): unknown =>
+      listed(isReversed)?.__iterate?.((key: unknown, i: number) => (visit as Visitor)(key, i, keys)) ??
+      iterate.call(keys, visit, isReversed),
+    __iterator: (type: unknown, isReversed: unknown): unknown =>
+      listed(isReversed)?.__iterator?.(type) ?? iterator.call(keys, type, isReversed),
     filter: (...args: unknown[]): unknown =>
       withSelection(inherited.filter!.apply(keys, args) as Methods, () => passing(args, methods.filter, true)),
     some(...args: unknown[]): unknown {
