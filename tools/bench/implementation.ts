@@ -4,7 +4,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Sampler } from '../../explore/index.js'
-import type { AnyProtocol } from '../../kernel/index.js'
+import { type AnyProtocol, ModelError } from '../../kernel/index.js'
 import { raft } from '../../models/raft/index.js'
 import type { Suite } from '../../properties/index.js'
 import { importFile } from '../../runner/loading/index.js'
@@ -18,8 +18,6 @@ export const IMPLEMENTATION_USAGE = 'implementation [speed [runs]|memory [second
 
 const EXAMPLE = fromRoot('examples/implementation/etcd.check.ts')
 const ROUNDS = 3
-/** `check` leaves these properties out, because they read what the adapter does not map. A bare sampler would throw. */
-const UNMAPPED = /^a read index /
 /** With other sizes, a benchmark prints its result and leaves RESULTS.md alone. */
 const RECORDED = { runs: 500, seconds: 600, seeds: 10 }
 
@@ -64,9 +62,9 @@ function cpuSecondsOf(pid: string): number {
 const residentMegabytesOf = (pid: string): number => Number(/VmRSS:\s*(\d+)/.exec(read(`${pid}/status`))![1]) / 1024
 
 /** Runs in a process of its own, so that caches are empty. Includes the start and the time of the adapter's processes. */
-async function printTrial(subject: string, seed: number, runs: number): Promise<void> {
+async function printTrial(subject: string, seed: number, runs: number, unmapped: readonly string[]): Promise<void> {
   const { protocol, properties: all } = (await importFile(EXAMPLE, 'the example')).etcdSuite as Suite
-  const properties = all.filter(({ name }) => !UNMAPPED.test(name))
+  const properties = all.filter(({ name }) => !unmapped.includes(name))
   const shared = properties.filter(({ name }) => !name.startsWith('the implementation'))
   const [model, checked] = subject === 'model' ? [raft as unknown as AnyProtocol, shared] : [protocol, properties]
   const others = () => overDescendants(String(process.pid), cpuSecondsOf)
@@ -76,10 +74,29 @@ async function printTrial(subject: string, seed: number, runs: number): Promise<
   process.stdout.write(`\n${JSON.stringify([steps, cpuSeconds() - ownBefore, others() - othersBefore])}`)
 }
 
-function printSpeed(runs: number): void {
+/** Returns the properties that read what the adapter does not map. `check` leaves them out, but a bare sampler throws. */
+async function findUnmapped(runs: number): Promise<string[]> {
+  const { protocol, properties } = (await importFile(EXAMPLE, 'the example')).etcdSuite as Suite
+  const unmapped: string[] = []
+  for (let seed = 1; seed <= ROUNDS;) {
+    const checked = properties.filter(({ name }) => !unmapped.includes(name))
+    try {
+      const open = checked.map(({ name }) => name)
+      new Sampler(protocol, checked, { config: 'crashes' }).batch({ seed, start: 0, count: runs, depth: 200, open })
+      seed += 1
+    } catch (error) {
+      if (!(error instanceof ModelError) || error.unmapped === undefined) throw error
+      unmapped.push(error.unmapped.property)
+    }
+  }
+  return unmapped
+}
+
+async function printSpeed(runs: number): Promise<void> {
   buildAdapter()
+  const unmapped = await findUnmapped(runs)
   const trial = (subject: string, seed: number) => {
-    const args = [process.argv[1]!, 'implementation', 'trial', subject, String(seed), String(runs)]
+    const args = [process.argv[1]!, 'implementation', 'trial', subject, String(seed), String(runs), ...unmapped]
     const output = execFileSync(process.execPath, args, { encoding: 'utf8' })
     const [steps, own, others] = JSON.parse(output.split('\n').at(-1)!) as [number, number, number]
     sampleLoad()
@@ -178,9 +195,15 @@ function printStaleReads(seeds: number): void {
   }
 }
 
-export async function benchImplementation([part = 'speed', first, second, third]: readonly string[]): Promise<void> {
-  if (part === 'trial') await printTrial(first!, Number(second), Number(third))
-  else if (part === 'speed') printSpeed(Number(first ?? RECORDED.runs))
+export async function benchImplementation([
+  part = 'speed',
+  first,
+  second,
+  third,
+  ...rest
+]: readonly string[]): Promise<void> {
+  if (part === 'trial') await printTrial(first!, Number(second), Number(third), rest)
+  else if (part === 'speed') await printSpeed(Number(first ?? RECORDED.runs))
   else if (part === 'memory') await printMemory(Number(first ?? RECORDED.seconds))
   else if (part === 'stale-read') printStaleReads(Number(first ?? RECORDED.seeds))
   else throw new Error(`expected ${IMPLEMENTATION_USAGE}, got ${part}`)
