@@ -5,7 +5,7 @@
  * A change may create violations of its own, as undoing one of several entries that only work together does. So another run counts
  * only if it also fails in the unchanged design. Nothing here can show that there is no further cause, or count them.
  */
-import { type AnyProtocol, System } from '../../../kernel/index.js'
+import { type AnyProtocol, isShipped, System } from '../../../kernel/index.js'
 import type { Trace } from '../../../traces/index.js'
 import {
   type ChangedDesign,
@@ -36,13 +36,16 @@ export interface BlameOptions {
 
 const SEARCHES_MAX = 4
 /** In units of the effort of one search. A search that ends early leaves the rest to the later ones, and none gets less than `least`. */
-const SHARES = { total: 1.3, least: 0.2 }
+const SHARES = { total: 1.3, least: 0.2, forShippedBase: 0.5 }
 
 export function findBlame(failure: FailingDesign, { base, triesSettings }: BlameOptions): BlameResult {
   const { protocol, trace: first } = failure.options
   if (!failure.survives(first)) return { repairs: [], searches: 0 }
+  const undone = base === undefined ? [] : withEntriesUndone(protocol, base)
+  // Undoing the only entry gives back a shipped design, in which a second bug is unlikely.
+  const total = undone.length === 1 && isShipped(base!) ? SHARES.forShippedBase : SHARES.total
   const kinds = [
-    () => (base === undefined ? [] : withEntriesUndone(protocol, base)),
+    () => undone,
     () => withFieldsKept(failure),
     () =>
       triesSettings ? withSettingsChanged(protocol, failure.system.cluster.config).filter(keepsScenario(failure)) : [],
@@ -59,7 +62,7 @@ export function findBlame(failure: FailingDesign, { base, triesSettings }: Blame
       if (![first, ...others.map(({ trace }) => trace)].every((run) => failure.survives(run, candidate) === false))
         continue
       searches++
-      const share = Math.min(1, Math.max(SHARES.least, SHARES.total - failure.spent))
+      const share = Math.min(1, Math.max(SHARES.least, total - failure.spent))
       const result = failure.search(candidate, share)
       if (!isTrace(result)) {
         if (result !== undefined) repairs.push({ ...candidate, ...result })
