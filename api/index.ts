@@ -3,7 +3,7 @@
  * files only on request.
  */
 export type { ConformOutput } from '../programs/logs/index.js'
-export type { LogFormat, LogLine, MachineLogLine } from '../properties/kinds/logs/index.js'
+export type { LogFormat, LogLine, LogStart, MachineLogLine } from '../properties/kinds/logs/index.js'
 export type { CheckOutput } from '../runner/check/index.js'
 export type { ClaimsOutput } from '../runner/claims/index.js'
 export type { SystemsOutput } from '../runner/claims/matrix/index.js'

@@ -1,19 +1,19 @@
 /** What the search for a run, and its confirmation, need of a protocol or a machine. */
 import type { ChosenEvent, State, System } from '../../kernel/index.js'
 import type { Line } from './lines.js'
-import type { FieldDifference } from './values.js'
+import type { LineDifference } from './values.js'
 
 /** A state of the search. It is not one of the kernel's. */
-export type SearchState = readonly number[]
+export type LogState = readonly number[]
 
 export interface Move<Step> {
-  readonly state: SearchState
+  readonly state: LogState
   readonly step: Step
 }
 
 /** A step of the matched run. The first entry of a path holds the initial state, and no step. */
 export interface PathEntry<Step> {
-  readonly state: SearchState
+  readonly state: LogState
   readonly step: Step | undefined
   /** Absent for an unlogged step. */
   readonly line: Line | undefined
@@ -31,7 +31,7 @@ export interface SearchTurn<Step> {
 /** A step that the model allows, and how it differs from a line. */
 export interface Miss {
   readonly step: string
-  readonly differences: readonly FieldDifference[]
+  readonly differences: readonly LineDifference[]
 }
 
 /** The kernel, in the state that a replay has reached. */
@@ -53,16 +53,16 @@ export interface Replay {
 /** The states and steps of a model, without its bounds. */
 export interface LogSpace<Step = unknown> {
   readonly system: System
-  readonly initial: readonly SearchState[]
+  readonly initial: readonly LogState[]
   /** The kernel's state at the first line. */
   readonly start: State
   /** Set once a search has met steps that it cannot list: the reason why it cannot refuse the log. */
   readonly blindSpot: string | undefined
   /** `sequences` lists those with a next line, in the order of preference. */
-  turn(state: SearchState, heads: NextLines, sequences: readonly number[]): SearchTurn<Step>
-  matches(state: SearchState, line: Line): Iterable<Move<Step>>
+  turn(state: LogState, heads: NextLines, sequences: readonly number[]): SearchTurn<Step>
+  matches(state: LogState, line: Line): Iterable<Move<Step>>
   /** The steps that come close to a line. */
-  misses(state: SearchState, line: Line): Miss[]
+  misses(state: LogState, line: Line): Miss[]
   /** A sentence on what rules the line out, if its fields alone do not show that. */
   obstacle(path: readonly PathEntry<Step>[], line: Line): string | undefined
   /** Names the steps that are like this one, such as `timeout retry at primary`. */

@@ -12,7 +12,7 @@ import {
 import { nearestName } from '../../kernel/base/index.js'
 import { type Json, toJson } from '../../kernel/index.js'
 
-export interface FieldDifference {
+export interface LineDifference {
   /** Such as `message.entries[0].term`. */
   readonly path: string
   readonly logged: unknown
@@ -33,7 +33,7 @@ const elementsOf = (model: unknown): unknown[] | undefined =>
  * An object matches a value that has at least its fields, and an array a collection with exactly its elements. A collection also
  * has the fields `$size` and `$has`. With `found`, all differences are added to it; otherwise the first one ends the comparison.
  */
-export function agrees(logged: unknown, model: unknown, path = '', found?: FieldDifference[]): boolean {
+export function agrees(logged: unknown, model: unknown, path = '', found?: LineDifference[]): boolean {
   if (isObject(logged) && isObject(model) && !isImmutable(logged)) {
     if (!Array.isArray(logged)) return fieldsAgree(logged, model, path, found)
     const elements = elementsOf(model)
@@ -47,7 +47,7 @@ export function agrees(logged: unknown, model: unknown, path = '', found?: Field
   return false
 }
 
-function fieldsAgree(logged: Fields, model: Fields, path: string, found: FieldDifference[] | undefined): boolean {
+function fieldsAgree(logged: Fields, model: Fields, path: string, found: LineDifference[] | undefined): boolean {
   let isEqual = true
   for (const key in logged) {
     if (key === '$has') {
@@ -95,7 +95,7 @@ export function listsAgree(
   logged: readonly object[],
   model: readonly object[],
   path: string,
-  found?: FieldDifference[],
+  found?: LineDifference[],
 ) {
   if (agreeInAnyOrder(logged, model)) return true
   if (found === undefined) return false

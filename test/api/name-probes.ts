@@ -135,6 +135,7 @@ export const PROBES: Readonly<Record<string, Probes>> = {
       throws('did you mean uniform?', () => root('schedules', payments, { scheduler: 'unifrom' })),
       refuses((options) => root('schedules', payments, options)),
     ],
+    logFormat: [refuses((options) => api('conform', root('logFormat', suite, options), import.meta.filename))],
     runOf: [
       ...systemProbes((options) => root('runOf', payments, [], options)),
       throws('did you mean deliver?', () => root('runOf', payments, [{ type: 'delivr' }])),
@@ -258,6 +259,7 @@ export const PROBES: Readonly<Record<string, Probes>> = {
       throws('did you mean kafka?', () => api(name, 'kafak')),
       refuses((options) => api(name, 'kafka', options)),
     ]),
+    conform: [refuses((options) => api('conform', root('logFormat', suite), 'log.jsonl', options))],
     claims: [throws('no claim', () => api('claims', 'none')), refuses((options) => api('claims', undefined, options))],
     ...each(['replay', 'shrink', 'merge', 'drawTrace', 'recordAndCheck'], (name) => [
       refuses((options) => api(name, {}, options)),
@@ -286,6 +288,9 @@ export const PROBES: Readonly<Record<string, Probes>> = {
   },
   vitest: {
     ...MATCHERS,
+    expectConformance: [
+      refuses((options) => untyped(entries.vitest.expectConformance)(root('logFormat', suite), 'log.jsonl', options)),
+    ],
     testSuite: [
       throws('uniform', () => untyped(entries.vitest.testSuite)(suite, { scheduler: 'unifrom' })),
       refuses((options) => untyped(entries.vitest.testSuite)(suite, options)),

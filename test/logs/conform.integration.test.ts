@@ -218,7 +218,7 @@ describe('machines', () => {
       verdict: 'invalid',
       stuck: { line: 2 },
     })
-    const { text } = await check(account, { log: [{ action: 'Deposit', choices: { amout: 5 } }] })
+    const { text } = await check(account, { log: [deposit, { action: 'Withdraw', choices: { amout: 5 } }] })
     expect(text).toMatch(/DOES NOT CONFORM[\s\S]*did you mean amount/)
   })
 

@@ -11,7 +11,7 @@ import { type Line, lineError } from '../lines.js'
 /** An operation's lane, and its position there. */
 export type Seat = readonly [lane: number, position: number]
 
-export interface ClientLanes {
+export interface OperationLanes {
   readonly workload: readonly (readonly Json[])[]
   /** By the `operation` of a line. */
   readonly logged: ReadonlyMap<object | undefined, Seat>
@@ -35,7 +35,7 @@ export function assignLanes(
   sequences: readonly (readonly Line[])[],
   unloggedClients: readonly (readonly Operation[])[],
   pending: readonly Operation[],
-): ClientLanes {
+): OperationLanes {
   const invocations = sequences.map((lines) => lines.filter(({ fields }) => isInvocation(fields)))
   const names = new Set(invocations.flat().map(({ fields }) => fields.client))
   // A client that has one of the kernel's names gets that lane, so that reports call it as the log does.

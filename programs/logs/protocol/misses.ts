@@ -3,8 +3,8 @@ import { partialEventText } from '../../../explore/scripts/index.js'
 import { KINDS } from '../../../kernel/base/events/index.js'
 import { EVENT } from '../../../kernel/index.js'
 import { type Line, locationOf } from '../lines.js'
-import type { Miss, PathEntry, SearchState } from '../space.js'
-import type { FieldDifference } from '../values.js'
+import type { Miss, PathEntry, LogState } from '../space.js'
+import type { LineDifference } from '../values.js'
 import type { Offer, ProtocolStep, ProtocolSteps } from './steps.js'
 
 /** A long log leaves thousands of messages in flight, and the latest are the likeliest to be meant. */
@@ -18,17 +18,17 @@ export function offerText(steps: ProtocolSteps, offer: Offer, isDetailed: boolea
 
 export function missesOf(
   steps: ProtocolSteps,
-  state: SearchState,
+  state: LogState,
   node: number,
   { fields, mayBeIncomplete }: Line,
 ): Miss[] {
   const fitting = steps.offers(state, node, fields).filter((offer) => steps.fitsEvent(offer, fields))
   const others = steps.offers(state, node, fields.type === undefined ? {} : { type: fields.type })
   return [...fitting.take(OFFERS_MAX), ...others.take(OFFERS_MAX)].flatMap((offer) => {
-    const [step, differences] = [offerText(steps, offer, true), [] as FieldDifference[]]
+    const [step, differences] = [offerText(steps, offer, true), [] as LineDifference[]]
     if (!steps.fitsEvent(offer, fields, differences)) return { step, differences }
     return steps.reactionsTo(state, offer).map((id) => {
-      const found: FieldDifference[] = []
+      const found: LineDifference[] = []
       steps.fitsEffects(state[node]!, id, fields, mayBeIncomplete, found)
       const choice = id < 0 ? null : steps.system.reactions.reaction(id).choice
       return { step: choice === null ? step : `${step} with the choice '${choice}'`, differences: found }
