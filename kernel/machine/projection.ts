@@ -1,6 +1,6 @@
 /** Reads that summarise several words of a state, so that one fork of a decision tree can ask about many members of a Set. */
 
-export interface Projection {
+export interface WordProjection {
   /**
    * - `bits`: the bits of one word under its mask.
    * - `count`: the number of bits that are set under the masks.
@@ -15,7 +15,7 @@ export interface Projection {
   readonly floor: number
 }
 
-export function project(state: ArrayLike<number>, { kind, word, masks, floor }: Projection): number {
+export function projectWords(state: ArrayLike<number>, { kind, word, masks, floor }: WordProjection): number {
   if (kind === 'bits') return state[word]! & masks[0]!
   let count = 0
   for (let i = 0; i < masks.length; i++)

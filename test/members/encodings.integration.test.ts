@@ -10,12 +10,17 @@ import { suiteOf } from '../../properties/internal.js'
 import { createSearchWorkers } from '../../runner/exhaust/search-threads.js'
 import { comparableResult, copyCheckpoint } from '../checkpoints.js'
 import { tries } from '../thorough.js'
-import { type Design, designs, EVERY_RULE, suiteFor } from './generated.js'
+import { type CollectionDesign, designs, EVERY_RULE, suiteFor } from './generated.js'
 
 const WHOLE: EncodingOptions = { encoding: {}, reviewAfter: Infinity }
-const spread = ({ encoding }: Design): EncodingOptions => ({ encoding, reviewAfter: Infinity })
+const spread = ({ encoding }: CollectionDesign): EncodingOptions => ({ encoding, reviewAfter: Infinity })
 
-function search(design: Design, storage: EncodingOptions, options: ModelCheckerOptions = {}, hasLiveness = false) {
+function search(
+  design: CollectionDesign,
+  storage: EncodingOptions,
+  options: ModelCheckerOptions = {},
+  hasLiveness = false,
+) {
   const { protocol, properties } = suiteOf(suiteFor(design, hasLiveness))
   const reductions = { symmetry: design.isSymmetric }
   const running = searchOf(protocol, properties, {
@@ -36,13 +41,13 @@ function search(design: Design, storage: EncodingOptions, options: ModelCheckerO
   return { result: { counts, traces, states }, spreads }
 }
 
-const draw = (isSymmetric: boolean, rules: number, count: number, seed: number): Design[] =>
+const draw = (isSymmetric: boolean, rules: number, count: number, seed: number): CollectionDesign[] =>
   drawValues(designs(isSymmetric, rules), { seed, count: tries(count, 10 * count) })
 
 test.each([2, 3, 4])(
   'every operation gives the same states in the same order, from %i messages for each node',
   (messages) => {
-    const [{ encoding }] = draw(false, 2, 1, messages) as [Design]
+    const [{ encoding }] = draw(false, 2, 1, messages) as [CollectionDesign]
     const design = { rules: EVERY_RULE, messages, isSymmetric: false, encoding }
     const limits = { states: 400 }
     const { result, spreads } = search(design, spread(design), { limits })
@@ -59,7 +64,7 @@ test.each(draw(false, 4, 16, 1).map((design, i) => [i, design] as const))(
 )
 
 test('finite machines have the same verdicts of liveness, and the same lassos', () => {
-  const isFinite = (design: Design): boolean => {
+  const isFinite = (design: CollectionDesign): boolean => {
     const { end, distinct } = search(design, spread(design)).result.counts
     return end === 'complete' && distinct > 3
   }
@@ -85,7 +90,7 @@ test.each(draw(true, 3, 14, 2).map((design, i) => [i, design] as const))(
   },
 )
 
-const BUSY: Design = {
+const BUSY: CollectionDesign = {
   rules: [0, 3, 10, 11, 14, 22].map((effect) => ({ guard: effect % 4, effect, k: effect % 3 })),
   messages: 2,
   isSymmetric: false,

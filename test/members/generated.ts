@@ -169,7 +169,7 @@ const ORDERED_EFFECTS: readonly Effect[] = [
   ({ logs }) => ({ x: fold(logs.toList().map((log) => log.size)) }),
 ]
 
-export interface Design {
+export interface CollectionDesign {
   readonly rules: readonly { readonly guard: number; readonly effect: number; readonly k: number }[]
   /** The messages that each node starts with. From three on, they are ordered by hash, and from eleven, they overflow one word. */
   readonly messages: number
@@ -185,7 +185,7 @@ const plans = (kind: 'set' | 'map', ...widths: number[]) =>
     scans: fc.constant(true),
   })
 
-export const designs = (isSymmetric: boolean, rulesMax: number): fc.Arbitrary<Design> =>
+export const designs = (isSymmetric: boolean, rulesMax: number): fc.Arbitrary<CollectionDesign> =>
   fc.record({
     rules: fc.array(
       fc.noBias(
@@ -208,15 +208,16 @@ export const designs = (isSymmetric: boolean, rulesMax: number): fc.Arbitrary<De
   })
 
 /** Every guard and every effect once. */
-export const EVERY_RULE: Design['rules'] = range(0, SYMMETRIC_EFFECTS.length + ORDERED_EFFECTS.length - 1).map(
-  (effect) => ({
-    guard: effect % GUARDS.length,
-    effect,
-    k: effect % 4,
-  }),
-)
+export const EVERY_RULE: CollectionDesign['rules'] = range(
+  0,
+  SYMMETRIC_EFFECTS.length + ORDERED_EFFECTS.length - 1,
+).map((effect) => ({
+  guard: effect % GUARDS.length,
+  effect,
+  k: effect % 4,
+}))
 
-export function suiteFor({ rules, messages, isSymmetric }: Design, hasLiveness: boolean) {
+export function suiteFor({ rules, messages, isSymmetric }: CollectionDesign, hasLiveness: boolean) {
   const effects = [...SYMMETRIC_EFFECTS, ...ORDERED_EFFECTS]
   const initial = NODES.flatMap((to) => range(0, messages - 1).map((n) => messageFor(to, n)))
   const actions = rules.map(({ guard, effect, k }, i) => [

@@ -19,7 +19,7 @@ export const IRREGULAR_KEY = -2
 
 export type KeyOrder = 'content' | 'hash'
 
-export class KeyTable {
+export class SlotKeys {
   readonly keys: unknown[] = []
   /** Keys with equal hashes are listed in an order that depends on the other keys of a collection. */
   readonly hashes: number[] = []

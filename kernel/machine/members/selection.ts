@@ -8,10 +8,10 @@ import { watchPredicate } from '../../guards/slips/index.js'
 import type { Callee } from '../../user-code/location.js'
 import { IRREGULAR_KEY } from './key-table.js'
 import type { SlotReader } from './slot-reader.js'
-import { type AnyCollection, BITS_PER_WORD, type Bits, type Entry } from './slots.js'
+import { type AnyCollection, BITS_PER_WORD, type Bits, type SlotEntry } from './slots.js'
 import { speculate } from './speculation.js'
 
-export const ABSENT = Symbol('absent')
+export const NO_SUCH_KEY = Symbol('absent')
 
 /** A predicate of the user, and how a method applies it. */
 export interface Test {
@@ -27,19 +27,19 @@ export interface Test {
 /** Entries that may be none. */
 interface Subset {
   readonly masks: Bits
-  readonly added: readonly Entry[]
+  readonly added: readonly SlotEntry[]
 }
 
 export class Selection implements Subset {
   #real: AnyCollection | undefined
-  #entries: readonly Entry[] | undefined
+  #entries: readonly SlotEntry[] | undefined
 
   constructor(
     readonly reader: SlotReader,
     /** The entries of the state that it keeps, if the state has them. */
     readonly masks: Bits,
     /** Their slots are not under the masks. */
-    readonly added: readonly Entry[],
+    readonly added: readonly SlotEntry[],
     /** Repeats on a real collection the operations that made it. */
     private readonly derive: () => AnyCollection,
     /** An edit changes the order of a small collection, in a way that only `derive` can tell. */
@@ -63,17 +63,17 @@ export class Selection implements Subset {
   }
 
   /** In the order of `real()`, which is slower to build. */
-  entries(): readonly Entry[] {
+  entries(): readonly SlotEntry[] {
     this.#entries ??= this.listInOrderOfState() ?? [...this.real().entries()]
     return this.#entries
   }
 
   /** Returns `undefined` unless its entries are certain to have the order that they have in the state. */
-  listInOrderOfState(): readonly Entry[] | undefined {
+  listInOrderOfState(): readonly SlotEntry[] | undefined {
     return this.origin === 'edit' ? undefined : this.reader.list(this.masks)
   }
 
-  /** Returns `{ value }`, which is `ABSENT` if there is no such key. */
+  /** Returns `{ value }`, which is `NO_SUCH_KEY` if there is no such key. */
   get(key: unknown): { readonly value: unknown } | undefined {
     const slot = this.reader.slotOf(key)
     return slot === IRREGULAR_KEY ? undefined : { value: this.#valueOf(key, slot) }
@@ -99,7 +99,7 @@ export class Selection implements Subset {
   delete(key: unknown): Selection | null | undefined {
     const slot = this.reader.slotOf(key)
     if (slot === IRREGULAR_KEY) return undefined
-    if (this.#valueOf(key, slot) === ABSENT) return this
+    if (this.#valueOf(key, slot) === NO_SUCH_KEY) return this
     return this.#unlessEmpty(this.#without(key, slot), () => (this.real() as ImmutableSet<unknown>).delete(key), 'edit')
   }
 
@@ -112,13 +112,13 @@ export class Selection implements Subset {
   filter(test: Test): Selection | null | undefined {
     const passed = this.#scan(test)
     if (passed === undefined) return undefined
-    const derive = (): AnyCollection => this.real().filter((_, key) => result!.get(key)!.value !== ABSENT)
+    const derive = (): AnyCollection => this.real().filter((_, key) => result!.get(key)!.value !== NO_SUCH_KEY)
     const result = this.#unlessEmpty(passed, derive, this.origin === 'edit' ? 'edit' : 'filter')
     return result
   }
 
   /** The options of an action's first choice, if the search takes them one at a time. */
-  branch(): Entry[] | undefined {
+  branch(): SlotEntry[] | undefined {
     return this.origin === 'edit' ? undefined : this.reader.branch(this.masks)
   }
 
@@ -150,11 +150,11 @@ export class Selection implements Subset {
 
   #valueOf(key: unknown, slot: number): unknown {
     for (const [other, value] of this.added) if (is(other, key)) return value
-    if (slot < 0) return ABSENT
+    if (slot < 0) return NO_SUCH_KEY
     const { slots } = this.reader
     const word = slots.wordOf(slot)
     const bits = this.reader.read(word, slots.maskOf(slot) & this.masks[word]!)
-    return bits === 0 ? ABSENT : slots.valueIn(slot, bits)
+    return bits === 0 ? NO_SUCH_KEY : slots.valueIn(slot, bits)
   }
 
   #without(key: unknown, slot: number): Subset {

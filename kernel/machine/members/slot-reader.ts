@@ -8,9 +8,9 @@ import { callUnguarded, guardState } from '../../user-code/scope.js'
 import { INSERTION_ORDER_MAX } from '../../value/normalise.js'
 import { isSame } from '../../value/same.js'
 import type { PackedField, ReadRecorder } from '../packed-field.js'
-import { type Projection, project } from '../projection.js'
+import { projectWords, type WordProjection } from '../projection.js'
 import { IRREGULAR_KEY, type KeyOrder, UNKNOWN_KEY } from './key-table.js'
-import { ALL_BITS, type AnyCollection, type Bits, type Entry, type Slots } from './slots.js'
+import { ALL_BITS, type AnyCollection, type Bits, type SlotEntry, type Slots } from './slots.js'
 import type { SpreadWords } from './spread-words.js'
 
 export class SlotReader {
@@ -67,10 +67,10 @@ export class SlotReader {
   }
 
   /** Lists the entries under the masks. Returns `undefined` if equal hashes make their order depend on the whole collection. */
-  list(masks: Bits): readonly Entry[] | undefined {
+  list(masks: Bits): readonly SlotEntry[] | undefined {
     const { slots } = this
     const bits = this.#readAll(masks)
-    const hasSeveral = project(bits, { kind: 'exceeds', word: 0, masks: bits, floor: 1 }) === 1
+    const hasSeveral = projectWords(bits, { kind: 'exceeds', word: 0, masks: bits, floor: 1 }) === 1
     return slots.list(bits, hasSeveral ? this.#order() : 'content')
   }
 
@@ -83,7 +83,7 @@ export class SlotReader {
    * Returns the options of an action's first choice if the search takes them one at a time: the entry that the state selects,
    * or none if the state selects none yet.
    */
-  branch(masks: Bits): Entry[] | undefined {
+  branch(masks: Bits): SlotEntry[] | undefined {
     const { recorder, slots } = this
     if (!recorder.mayBranch || slots.isWide || this.#isKnown(masks)) return undefined
     const selected = recorder.codeOf(this.spread.selector)
@@ -145,14 +145,14 @@ export class SlotReader {
     return universe
   }
 
-  #summarise(kind: Projection['kind'], masks: Bits, floor: number): number {
-    if (this.#isKnown(masks)) return project(this.#bits, { kind, word: 0, masks, floor })
+  #summarise(kind: WordProjection['kind'], masks: Bits, floor: number): number {
+    if (this.#isKnown(masks)) return projectWords(this.#bits, { kind, word: 0, masks, floor })
     const field = this.spread.summaryField(kind, masks, floor)
     if (!this.#recorded.includes(field)) {
       this.#recorded.push(field)
       this.recorder.record(field)
     }
-    const answer = project(this.state, field.projection!)
+    const answer = projectWords(this.state, field.projection!)
     if (answer === 0 && floor === 0) for (let word = 0; word < masks.length; word++) this.#known[word]! |= masks[word]!
     return answer
   }

@@ -7,7 +7,7 @@
 import { type Collection, Map as ImmutableMap, Set as ImmutableSet, isMap, isOrdered, isSet } from 'immutable'
 import { findFlaw } from '../../value/flaw.js'
 import { ValueInterner } from '../../value/interner.js'
-import { type KeyOrder, KeyTable } from './key-table.js'
+import { type KeyOrder, SlotKeys } from './key-table.js'
 
 /** More bits would not be small integers in JavaScript, and the engine's tables reserve the word in which all are set. */
 export const BITS_PER_WORD = 30
@@ -27,12 +27,12 @@ export interface SlotPlan {
 /** One number for each word. */
 export type Bits = readonly number[]
 /** A Set's entries have the member as key and as value. */
-export type Entry = readonly [key: unknown, value: unknown]
+export type SlotEntry = readonly [key: unknown, value: unknown]
 export type AnyCollection = Collection<unknown, unknown>
 
 export class Slots {
   readonly values = new ValueInterner()
-  readonly keys: KeyTable
+  readonly keys: SlotKeys
   /** Whether a slot is a whole word. */
   readonly isWide: boolean
   readonly all: Bits
@@ -42,7 +42,7 @@ export class Slots {
   growth = 0
   /** What there has been too little room for. */
   readonly lacks = { keys: false, values: false }
-  #lastList: { readonly bits: Bits; readonly order: KeyOrder; readonly entries: readonly Entry[] } | undefined
+  #lastList: { readonly bits: Bits; readonly order: KeyOrder; readonly entries: readonly SlotEntry[] } | undefined
   readonly #perWord: number
   readonly #slotMask: number
 
@@ -50,7 +50,7 @@ export class Slots {
     this.#perWord = BITS_PER_WORD / plan.width
     this.#slotMask = (1 << plan.width) - 1
     this.isWide = this.#perWord === 1
-    this.keys = new KeyTable(this.values.parts, plan.words * this.#perWord)
+    this.keys = new SlotKeys(this.values.parts, plan.words * this.#perWord)
     this.all = this.none().fill(ALL_BITS)
     this.universe = this.none()
   }
@@ -108,7 +108,7 @@ export class Slots {
   }
 
   /** Returns `undefined` if the order is by hash, and two of the keys have the same. */
-  list(bits: Bits, order: KeyOrder): readonly Entry[] | undefined {
+  list(bits: Bits, order: KeyOrder): readonly SlotEntry[] | undefined {
     // The actions of one state often list the same large collection.
     const last = this.#lastList
     if (last?.order === order && last.bits.every((word, i) => word === bits[i])) return last.entries
@@ -155,11 +155,11 @@ export class Slots {
   }
 
   /** Builds a collection by inserting the entries in this order. */
-  collect(entries: readonly Entry[]): AnyCollection {
+  collect(entries: readonly SlotEntry[]): AnyCollection {
     return this.plan.kind === 'set' ? ImmutableSet(entries.map(([key]) => key)) : ImmutableMap(entries)
   }
 
-  entriesAt(positions: readonly number[]): Entry[] {
+  entriesAt(positions: readonly number[]): SlotEntry[] {
     return positions.map((position) => [this.keyAt(position), this.valueAt(position)])
   }
 

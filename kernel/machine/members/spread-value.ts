@@ -4,14 +4,14 @@
  */
 import { callUnguarded } from '../../user-code/scope.js'
 import { packedField } from '../fields.js'
-import { type PackedField, type ReadRecorder, SPREAD, type Spread, type Write } from '../packed-field.js'
+import { type FieldSpread, type PackedField, type ReadRecorder, SPREAD, type Write } from '../packed-field.js'
 import { Selection } from './selection.js'
 import { SlotReader } from './slot-reader.js'
 import { ALL_BITS } from './slots.js'
 import { type SpreadContext, type SpreadPlan, SpreadWords } from './spread-words.js'
 import { selectionOf, standInFor } from './stand-ins.js'
 
-export class SpreadValue extends SpreadWords implements Spread {
+export class SpreadValue extends SpreadWords implements FieldSpread {
   readonly field: PackedField
 
   constructor(
@@ -89,7 +89,11 @@ export class SpreadValue extends SpreadWords implements Spread {
     return { field: this.field, code: SPREAD, spread: { words, value } }
   }
 
-  renaming(target: Spread, rename: (value: unknown) => unknown, location: string): ReturnType<Spread['renaming']> {
+  renaming(
+    target: FieldSpread,
+    rename: (value: unknown) => unknown,
+    location: string,
+  ): ReturnType<FieldSpread['renaming']> {
     const [{ slots }, to] = [this, target as SpreadValue]
     const images = new Map<number, number>()
     const imageOf = (position: number): number =>

@@ -2,7 +2,7 @@
 import { callUnguarded } from '../../user-code/scope.js'
 import { packedField, WIDE } from '../fields.js'
 import type { Branching, PackedField } from '../packed-field.js'
-import type { Projection } from '../projection.js'
+import type { WordProjection } from '../projection.js'
 import type { KeyOrder } from './key-table.js'
 import { Listings } from './listings.js'
 import { ALL_BITS, type AnyCollection, type Bits, type SlotPlan, Slots } from './slots.js'
@@ -75,7 +75,7 @@ export class SpreadWords {
     )
   }
 
-  summaryField(kind: Projection['kind'], masks: Bits, floor: number): PackedField {
+  summaryField(kind: WordProjection['kind'], masks: Bits, floor: number): PackedField {
     return this.#fields.getOrInsertComputed(`${kind} ${floor} ${masks.join()}`, () => {
       const first = Math.max(
         0,
@@ -105,7 +105,7 @@ export class SpreadWords {
     return this.#branchings.getOrInsertComputed(`${order} ${masks.join()}`, create)
   }
 
-  #projected(projection: Projection): PackedField {
+  #projected(projection: WordProjection): PackedField {
     return packedField({ ...this.selector, word: projection.word, shift: 0, mask: WIDE, projection })
   }
 }

@@ -9,8 +9,8 @@ import { Collection, Map as ImmutableMap, Set as ImmutableSet, Seq } from 'immut
 import type { Callee } from '../../user-code/location.js'
 import { STAND_IN } from '../assignments.js'
 import { FIRST_CHOICE } from '../choose.js'
-import { ABSENT, type Selection } from './selection.js'
-import type { AnyCollection, Entry } from './slots.js'
+import { NO_SUCH_KEY, type Selection } from './selection.js'
+import type { AnyCollection, SlotEntry } from './slots.js'
 
 type StandIn = AnyCollection & { [STAND_IN]: Selection }
 type Methods = Readonly<Record<PropertyKey, (...args: unknown[]) => unknown>>
@@ -42,7 +42,7 @@ function select(owner: StandIn, [predicate, context]: readonly unknown[], method
   return context === undefined ? owner[STAND_IN].filter({ predicate, method, wanted, collection: owner }) : undefined
 }
 
-function iteratorOver(entries: readonly Entry[], type: number, isReversed = false): Iterator<unknown> {
+function iteratorOver(entries: readonly SlotEntry[], type: number, isReversed = false): Iterator<unknown> {
   const items = entries.map((entry) => (type === KEYS || type === VALUES ? entry[type] : [...entry]))
   return (Seq.Indexed(items) as unknown as Methods).__iterator!(VALUES, isReversed) as Iterator<unknown>
 }
@@ -71,7 +71,7 @@ function commonMethods(base: Methods): object & ThisType<StandIn> {
     isEmpty: () => false,
     has(key: unknown): unknown {
       const found = this[STAND_IN].get(key)
-      return found === undefined ? this[STAND_IN].real().has(key) : found.value !== ABSENT
+      return found === undefined ? this[STAND_IN].real().has(key) : found.value !== NO_SUCH_KEY
     },
     remove: deleteKey,
     delete: deleteKey,
@@ -190,7 +190,7 @@ const MAP_METHODS: object & ThisType<StandIn> = {
   get(key: unknown, fallback: unknown): unknown {
     const found = this[STAND_IN].get(key)
     if (found === undefined) return this[STAND_IN].real().get(key, fallback)
-    return found.value === ABSENT ? fallback : found.value
+    return found.value === NO_SUCH_KEY ? fallback : found.value
   },
   set(key: unknown, value: unknown): unknown {
     return resultOf(this, this[STAND_IN].set(key, value)) ?? MAP.set!.call(this, key, value)
