@@ -4,7 +4,7 @@
  */
 import type { LinkedModel } from './link.js'
 
-export interface Draft {
+export interface SavedDraft {
   readonly key: string
   /** The example or linked model from which the edit began. */
   readonly original: LinkedModel
@@ -27,13 +27,13 @@ function withStorage<T>(action: (storage: Storage) => T): T | undefined {
   }
 }
 
-const read = (key: string): Draft | undefined =>
-  withStorage((storage) => (JSON.parse(storage.getItem(key) ?? 'null') as Draft | null) ?? undefined)
+const read = (key: string): SavedDraft | undefined =>
+  withStorage((storage) => (JSON.parse(storage.getItem(key) ?? 'null') as SavedDraft | null) ?? undefined)
 
-const write = (draft: Draft): void => withStorage((storage) => storage.setItem(draft.key, JSON.stringify(draft)))
+const write = (draft: SavedDraft): void => withStorage((storage) => storage.setItem(draft.key, JSON.stringify(draft)))
 
 /** The latest comes first. */
-export function allDrafts(): Draft[] {
+export function allDrafts(): SavedDraft[] {
   const keys = withStorage((storage) => Object.keys(storage).filter((key) => key.startsWith(PREFIX))) ?? []
   return keys.flatMap((key) => read(key) ?? []).sort((a, b) => b.savedAt - a.savedAt)
 }
@@ -42,7 +42,7 @@ export function allDrafts(): Draft[] {
  * Returns the draft that this entry of the tab's history was showing, or else the latest edit of `linked`. Without a link, that is
  * the latest edit of any model.
  */
-export function draftToResume(linked: LinkedModel | undefined): Draft | undefined {
+export function draftToResume(linked: LinkedModel | undefined): SavedDraft | undefined {
   const drafts = allDrafts()
   return (
     drafts.find(({ key }) => key === history.state?.draft) ??
@@ -51,12 +51,12 @@ export function draftToResume(linked: LinkedModel | undefined): Draft | undefine
 }
 
 /** The edits of one model in this page. */
-export class Edit {
-  #saved: Draft | undefined
+export class ModelEdit {
+  #saved: SavedDraft | undefined
 
   constructor(
     readonly original: LinkedModel,
-    resumed?: Draft,
+    resumed?: SavedDraft,
   ) {
     this.#saved = resumed
     history.replaceState({ draft: resumed?.key }, '')

@@ -1,5 +1,5 @@
 /** The playground's page. It runs a stranger's model only when the reader asks, and no model in its own origin. */
-import { allDrafts, type Draft, draftToResume, Edit, isSameModel, setDraftsAside } from './drafts.js'
+import { allDrafts, type SavedDraft, draftToResume, ModelEdit, isSameModel, setDraftsAside } from './drafts.js'
 import { Editor } from './editor.js'
 import { elements } from './elements.js'
 import { type LinkedModel, readLink, SOURCE_LENGTH_MAX, themeOf, writeLink } from './link.js'
@@ -18,8 +18,8 @@ followTheme(theme)
 document.body.toggleAttribute('data-embedded', parent !== window)
 
 /** Absent until a model is open. */
-let edit: Edit | undefined
-let listedDrafts: readonly Draft[] = []
+let edit: ModelEdit | undefined
+let listedDrafts: readonly SavedDraft[] = []
 let saveTimer: ReturnType<typeof setTimeout> | undefined
 const editor = new Editor(elements.editor, onChange)
 const runs = new Runs(editor, saveInAddress)
@@ -36,7 +36,7 @@ async function saveInAddress(): Promise<void> {
 function listModels(): void {
   const { examples, drafts, reset } = elements
   listedDrafts = allDrafts().filter(({ key }) => key !== edit?.key)
-  const labelOf = ({ model, savedAt }: Draft): string =>
+  const labelOf = ({ model, savedAt }: SavedDraft): string =>
     `${fileNameOf(model.source)}, ${new Date(savedAt).toLocaleString(undefined, { dateStyle: 'short', timeStyle: 'short' })}`
   drafts.replaceChildren(...listedDrafts.map((draft) => new Option(labelOf(draft))))
   drafts.hidden = listedDrafts.length === 0
@@ -46,7 +46,7 @@ function listModels(): void {
 
 function onChange(): void {
   // A link that could not be opened leaves an empty editor.
-  edit ??= new Edit({ source: '', options: '' })
+  edit ??= new ModelEdit({ source: '', options: '' })
   edit.save(currentModel())
   runs.noteChange()
   listModels()
@@ -54,10 +54,10 @@ function onChange(): void {
   saveTimer = setTimeout(saveInAddress, SAVE_DELAY_MS)
 }
 
-function open(original: LinkedModel, draft?: Draft): void {
+function open(original: LinkedModel, draft?: SavedDraft): void {
   runs.stop()
   const { source, options } = draft?.model ?? original
-  edit = new Edit(draft?.original ?? original, draft)
+  edit = new ModelEdit(draft?.original ?? original, draft)
   elements.options.value = options
   editor.source = source
   if (draft !== undefined && elements.status.dataset.status === 'idle')
