@@ -23,6 +23,8 @@ export class LogMatch {
   attempt: { readonly space: LogSpace; readonly search: LogSearch<unknown> } | undefined
   /** The matched run, once every line is matched. */
   path: readonly LogPosition<unknown>[] | undefined
+  /** Whether that run has operations that were guessed, and that no client need have made. */
+  hasGuesses = false
 
   /** Throws `UsageError` for a mistake in the mapping, or a damaged line. */
   constructor(
@@ -58,6 +60,7 @@ export class LogMatch {
       return reason === undefined ? 'invalid' : { reason }
     }
     const { space, search } = this.attempt!
+    this.hasGuesses = end !== 'matched'
     this.path = positionsUpTo(search.furthest[0]!)
     if (yield* refusesAlteredCopy(space, sequences, linesOf(this.path))) return 'valid'
     return {

@@ -103,6 +103,9 @@ const ENDS = { valid: 'followed', invalid: 'impossible', unknown: 'undecided' } 
   string
 >
 
+const VIOLATED_WITH_GUESSES =
+  'it is violated in a run with operations that no line shows, and that had to be guessed; list them in workload, or log them'
+
 const PAUSE_INTERVAL_MS = 50
 
 /** Runs `work` to its end, or until it is stopped or meets a limit of the kernel. It pauses so that Ctrl-C and signals get through. */
@@ -125,7 +128,12 @@ async function untilStopped<Result>(
 }
 
 /** Confirms the matched run, and judges it. If that is stopped, every property without a violation is `unknown`. */
-async function judge(suite: Suite, { attempt, path }: LogMatch, flags: ConformFlags, stop: Pick<Stop, 'reason'>) {
+async function judge(
+  suite: Suite,
+  { attempt, path, hasGuesses }: LogMatch,
+  flags: ConformFlags,
+  stop: Pick<Stop, 'reason'>,
+) {
   const { space } = attempt!
   const { protocol, configName, config } = space.system.cluster
   const isExpected = (property: AnyProperty): boolean =>
@@ -157,6 +165,7 @@ async function judge(suite: Suite, { attempt, path }: LogMatch, flags: ConformFl
     const [{ name }, finding] = [property, findings.get(property) ?? stopped ?? unconfirmed]
     if (!finding) return { name, verdict: 'valid' }
     if ('reason' in finding) return { name, verdict: 'unknown', reason: finding.reason }
+    if (hasGuesses) return { name, verdict: 'unknown', reason: VIOLATED_WITH_GUESSES }
     const found = shrinkViolation(judgement, property, finding.steps, {
       modelFile,
       shouldStop: () => stop.reason() !== undefined,

@@ -1,4 +1,5 @@
 /** Judges safety properties along a matched run, while the kernel confirms it. */
+import { HistoryError } from '../../checkers/history/index.js'
 import { Judge } from '../../explore/index.js'
 import { needsEveryPrefix } from '../../explore/judging/index.js'
 import { firstIndexWhere } from '../../kernel/base/index.js'
@@ -57,7 +58,7 @@ export class SafetyJudgement {
       for (const property of this.#open) {
         if (isHistoryProperty(property) && !needsEveryPrefix(property.checker)) continue
         for (const part of parts) viewed[part] = false
-        const steps = this.judge.failsAt(run, property)
+        const steps = this.#unlessMalformed(property, () => this.judge.failsAt(run, property))
         const read = new Set(parts.filter((part) => viewed[part]))
         if (!this.#noteReads(property, read)) continue
         const missing = [...read.difference(this.confirmation.kept)]
@@ -67,9 +68,20 @@ export class SafetyJudgement {
     }
     for (const property of this.#open.filter(isHistoryProperty)) {
       yield
-      this.#judgeHistory(property, last)
+      this.#unlessMalformed(property, () => this.#judgeHistory(property, last))
     }
     return []
+  }
+
+  /** The operations of a log need not keep the rules of a checker, such as that each value is appended once. */
+  #unlessMalformed<Result>(property: AnyProperty, judge: () => Result): Result | undefined {
+    try {
+      return judge()
+    } catch (error) {
+      if (!(error instanceof HistoryError)) throw error
+      this.findings.set(property, { reason: `its checker refuses the history: ${error.message}` })
+      return undefined
+    }
   }
 
   /** Returns `false` if the property cannot be judged. The past of a log that begins in mid-run could explain any anomaly. */
