@@ -189,6 +189,14 @@ function compare(setting: Setting, logs: number, length: number): void {
   expect(Math.min(counts.accepted, counts.refused)).toBeGreaterThan(0)
 }
 
+test('on an ordered link without loss, a late copy needs its original to be in flight when the message before it is sent', () => {
+  const model = linkOf({ network: { order: 'fifo' }, faults: { duplication: 1 } })
+  const sends: LogLine = { type: 'timeout', node: 'sender', timer: 'one' }
+  const gets = (n: number): LogLine => ({ type: 'deliver', node: 'receiver', message: { n } })
+  expect(verdictOf(model, [sends, sends, gets(0), sends, gets(1), gets(0)])).toBe('accepted')
+  expect(verdictOf(model, [sends, sends, gets(0), sends, sends, gets(1), gets(2), gets(0)])).toBe('refused')
+})
+
 const titled = SETTINGS.map((setting) => [JSON.stringify(setting), setting] as const)
 
 test.each(titled)('accepts exactly the logs that the kernel can follow with %s', (_, setting) => compare(setting, 1, 7))

@@ -29,7 +29,7 @@ const NUMBERED_CLIENT = /^client([1-9]\d{0,2})$/
 export const isInvocation = ({ type = 'invoke', operation }: Line['fields']): boolean =>
   type === 'invoke' && operation !== undefined
 
-type Operation = { readonly id?: unknown }
+type Operation = { readonly id?: unknown; readonly at?: unknown }
 
 export function assignLanes(
   sequences: readonly (readonly Line[])[],
