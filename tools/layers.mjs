@@ -28,7 +28,11 @@ export const FOLDERS = {
     uses: ['node', 'fast-check'],
   },
   systems: { holds: 'real systems: `audit/`, `recording/` and local `servers/`', uses: ['node', 'fast-check'] },
-  programs: { holds: 'real code as a role: `simulation/` and `implementation/`; and `logs/`, which matches the log of a system with its model', uses: ['node', 'fast-check'] },
+  programs: {
+    holds:
+      'real code as a role: `simulation/` and `implementation/`; and `logs/`, which matches the log of a system with its model',
+    uses: ['node', 'fast-check'],
+  },
   api: { holds: 'the public functions, and the Vitest adapter', uses: ['node', 'fast-check', 'vitest'] },
   cli: {
     holds: "`commands/`, `text/` reports, `descriptions/` of the models, `pages/`, the explorer's server and `init/`",

@@ -1,13 +1,12 @@
 /** Adapts a plain machine to the engine. A row holds the packed variables. */
 import { ModelError } from '../../kernel/index.js'
 import type { MachineState, MachineSystem } from '../../kernel/machine/index.js'
+import { type Branching, spreadWordsOf } from '../../kernel/machine/internal.js'
 import {
   type AnswerWithReads,
-  type Branching,
   impurityError,
   NO_OUTCOME,
   type PackedField,
-  spreadWordsOf,
   type Variable,
 } from '../../kernel/machine-adapter/internal.js'
 import { Engine, NO_NUMBER, PROJECTION, type Read, type RowAnswer, SEEN, TRAIT, type Watch } from './engine.js'

@@ -8,10 +8,10 @@ export { OutsideDomain } from '../machine/fields.js'
 export { type AnswerWithReads, ImpureCall, impurityError } from '../machine/guarded-calls.js'
 export { exampleInitialStates, initialStateTest, mappedState } from '../machine/mapped-states.js'
 export { NO_OUTCOME } from '../machine/outcomes.js'
-export type { Branching, PackedField, Variable } from '../machine/packed-field.js'
+export type { PackedField, Variable } from '../machine/packed-field.js'
 export { randomPicker, type StoredChoice, storedChoiceOf, storedChoicesIn, valuePicker } from '../machine/pickers.js'
 export { RawMachine } from '../machine/raw-machine.js'
-export { readFieldCode, spreadWordsOf, VariablesView } from '../machine/variables-view.js'
+export { readFieldCode, VariablesView } from '../machine/variables-view.js'
 export {
   ACTION_PREFIX,
   actionLabelOf,

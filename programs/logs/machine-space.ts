@@ -34,15 +34,15 @@ import {
   failedStepText,
   type Kernel,
   type LogSpace,
+  type MatchState,
   type Miss,
   type Move,
   type NextLines,
   type PathEntry,
   type Replay,
-  type LogState,
   type SearchTurn,
 } from './space.js'
-import { agrees, type LineDifference, fromJson } from './values.js'
+import { agrees, fromJson, type LineDifference } from './values.js'
 
 export interface MachineSettings {
   readonly config: string | object | undefined
@@ -63,7 +63,7 @@ const MISSES_MAX = 100
 
 export class MachineSpace implements LogSpace<MachineStep> {
   readonly system: System
-  readonly initial: LogState[] = []
+  readonly initial: MatchState[] = []
   readonly start: State
   blindSpot: string | undefined
   readonly #machine: MachineSystem
@@ -127,7 +127,7 @@ export class MachineSpace implements LogSpace<MachineStep> {
   }
 
   *#moves(
-    before: LogState,
+    before: MatchState,
     actions: Iterable<number>,
     choices: StepFields['choices'] = {},
   ): Generator<Move<MachineStep>> {
@@ -149,7 +149,7 @@ export class MachineSpace implements LogSpace<MachineStep> {
     }
   }
 
-  #outcomes(before: LogState, action: number, pick: Picker): Move<MachineStep>[] {
+  #outcomes(before: MatchState, action: number, pick: Picker): Move<MachineStep>[] {
     const draw = this.#machine.draw(action, before, pick)
     if (draw !== undefined)
       return draw.next === undefined ? [] : [{ state: draw.next, step: { action, picks: draw.picks } }]
@@ -159,7 +159,7 @@ export class MachineSpace implements LogSpace<MachineStep> {
     return moves
   }
 
-  #fits(state: LogState, { state: logged }: StepFields, found?: LineDifference[]): boolean {
+  #fits(state: MatchState, { state: logged }: StepFields, found?: LineDifference[]): boolean {
     if (logged === undefined) return true
     const shown = this.#machine.layout.variables.filter(({ name }) => name in logged)
     return agrees(
@@ -170,7 +170,7 @@ export class MachineSpace implements LogSpace<MachineStep> {
     )
   }
 
-  matches(state: LogState, line: Line): Iterable<Move<MachineStep>> {
+  matches(state: MatchState, line: Line): Iterable<Move<MachineStep>> {
     const { fields } = line
     return this.#moves(state, this.#named(fields, line), fields.choices).filter((move) =>
       this.#fits(move.state, fields),
@@ -178,11 +178,11 @@ export class MachineSpace implements LogSpace<MachineStep> {
   }
 
   /** All steps share the variables, so none can wait. */
-  turn(state: LogState, heads: NextLines, sequences: readonly number[]): SearchTurn<MachineStep> {
+  turn(state: MatchState, heads: NextLines, sequences: readonly number[]): SearchTurn<MachineStep> {
     return { sequences, unlogged: () => this.#unlogged(state, heads, sequences) }
   }
 
-  *#unlogged(state: LogState, heads: NextLines, open: readonly number[]): Generator<Move<MachineStep>> {
+  *#unlogged(state: MatchState, heads: NextLines, open: readonly number[]): Generator<Move<MachineStep>> {
     for (const pattern of this.settings.unlogged)
       yield* this.#moves(state, this.#named(pattern, 'unlogged'), pattern.choices)
     if (this.settings.complete) return
@@ -193,7 +193,7 @@ export class MachineSpace implements LogSpace<MachineStep> {
     )
   }
 
-  misses(before: LogState, line: Line): Miss[] {
+  misses(before: MatchState, line: Line): Miss[] {
     const [{ fields }, named] = [line, this.#named(line.fields, line)]
     const fixed = this.#moves(before, named, fields.choices).take(MISSES_MAX).toArray()
     const blindSpot = this.blindSpot

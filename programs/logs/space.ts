@@ -4,16 +4,16 @@ import type { Line } from './lines.js'
 import type { LineDifference } from './values.js'
 
 /** A state of the search. It is not one of the kernel's. */
-export type LogState = readonly number[]
+export type MatchState = readonly number[]
 
 export interface Move<Step> {
-  readonly state: LogState
+  readonly state: MatchState
   readonly step: Step
 }
 
 /** A step of the matched run. The first entry of a path holds the initial state, and no step. */
 export interface PathEntry<Step> {
-  readonly state: LogState
+  readonly state: MatchState
   readonly step: Step | undefined
   /** Absent for an unlogged step. */
   readonly line: Line | undefined
@@ -53,16 +53,16 @@ export interface Replay {
 /** The states and steps of a model, without its bounds. */
 export interface LogSpace<Step = unknown> {
   readonly system: System
-  readonly initial: readonly LogState[]
+  readonly initial: readonly MatchState[]
   /** The kernel's state at the first line. */
   readonly start: State
   /** Set once a search has met steps that it cannot list: the reason why it cannot refuse the log. */
   readonly blindSpot: string | undefined
   /** `sequences` lists those with a next line, in the order of preference. */
-  turn(state: LogState, heads: NextLines, sequences: readonly number[]): SearchTurn<Step>
-  matches(state: LogState, line: Line): Iterable<Move<Step>>
+  turn(state: MatchState, heads: NextLines, sequences: readonly number[]): SearchTurn<Step>
+  matches(state: MatchState, line: Line): Iterable<Move<Step>>
   /** The steps that come close to a line. */
-  misses(state: LogState, line: Line): Miss[]
+  misses(state: MatchState, line: Line): Miss[]
   /** A sentence on what rules the line out, if its fields alone do not show that. */
   obstacle(path: readonly PathEntry<Step>[], line: Line): string | undefined
   /** Names the steps that are like this one, such as `timeout retry at primary`. */

@@ -6,7 +6,8 @@ import {
   propertiesNotInCheckpoint,
   scriptsOutOfScope,
 } from '../../explore/verdicts/unexercised/index.js'
-import { type AnyScript, ASSERTIONS_HOLD, scriptsFor } from '../../properties/internal.js'
+import { type AnyScript, scriptsFor } from '../../properties/internal.js'
+import { ASSERTIONS_HOLD } from '../../properties/kinds/failures/index.js'
 import type { UntestedChange } from '../change/result.js'
 import type { CheckedProperty } from '../check/result.js'
 import type { TargetOutcome } from '../check/target-outcome.js'

@@ -1,4 +1,6 @@
 /** How options are declared and parsed, and the options that several commands share. */
+
+export { sealReview } from '../platform/output-kinds.js'
 export {
   GENERAL_OPTIONS,
   LIMIT_OPTIONS,
@@ -19,7 +21,6 @@ export {
   defaultOf,
   described,
   type FlagsOf,
-  filterOptions,
   flagOf,
   flagOnly,
   inGroup,
@@ -28,7 +29,6 @@ export {
   type OptionsOf,
   type OptionTable,
   option,
-  pickOptions,
 } from './declare.js'
 export { expectReplaceable, guardDestinations } from './destinations.js'
 export { asPrinted, libraryCall, parseArgument, parseCall, parseOptions, withDefaults } from './library-call.js'
@@ -36,4 +36,3 @@ export { ALL_MODES, type CommandModes, defineModes, enforceCombinations, enforce
 export { type OptionType, optionTypes, type WordParser } from './option-types.js'
 export type { Shard } from './shard.js'
 export type { CallOptions, FileUrl, PathOrUrl, RunProgress, ShardOptions, SuiteOrName } from './types.js'
-export { sealReview } from '../platform/output-kinds.js'

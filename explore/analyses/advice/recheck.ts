@@ -11,7 +11,7 @@ import { searchPastDeadlines } from '../../bounded/index.js'
 import type { PropertyVerdict } from '../../judging/results.js'
 import { diffConfig, isSameValue } from '../../vary/config-patches.js'
 import { findScenarioChange } from '../rechecks/scenario.js'
-import { trialConditionsOf, TRIAL_BATCH_RUNS, Trial } from '../rechecks/trial.js'
+import { TRIAL_BATCH_RUNS, Trial, trialConditionsOf } from '../rechecks/trial.js'
 import { DEFAULT_RECHECK, type RecheckBudget } from './effort.js'
 import type { ConfigPatch, RecheckBound, RejectedRemedy, RemedyRejection, VerifiedRemedy } from './result.js'
 

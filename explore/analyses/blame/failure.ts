@@ -13,7 +13,7 @@ import { checkedTrace } from '../../judging/recorded.js'
 import { lassoTrace } from '../../liveness/graph/index.js'
 import { endsInStall, stallTrace } from '../../liveness/progress/index.js'
 import { counterpartOf, isFiniteViolation, unlessBroken } from '../rechecks/counterpart.js'
-import { trialConditionsOf, Trial } from '../rechecks/trial.js'
+import { Trial, trialConditionsOf } from '../rechecks/trial.js'
 
 /** The limits of one search. All are counts, so its result is the same on every machine. */
 export interface ShortEffort {

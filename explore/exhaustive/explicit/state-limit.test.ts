@@ -33,7 +33,12 @@ test('a limit on calls ends a search where it stands, and counts the levels of a
 describe('a budget of states', () => {
   const limitAt = (counts: WorkCounts, limits: StateLimits = { states: 200_000 }) =>
     stateLimitOf(limits, { states: 50_000, levels: [1, 49_999] }, counts)
-  const costly = [calling(3_000_000), { countInFlightMax: () => 5_000 }, { countValueWork: () => 300_000 }, { countInFlightMax: () => 300, listsNetwork: () => true }]
+  const costly = [
+    calling(3_000_000),
+    { countInFlightMax: () => 5_000 },
+    { countValueWork: () => 300_000 },
+    { countInFlightMax: () => 300, listsNetwork: () => true },
+  ]
 
   test('is whole for an ordinary model, however small it is', () => {
     expect(limitAt({ ...calling(1_000_000), countInFlightMax: () => 200, countValueWork: () => 1_000 })).toBe(200_000)

@@ -10,7 +10,7 @@ import { EVENT, type System } from '../../../kernel/index.js'
 import { isExempt } from '../../../kernel/internal.js'
 import { FLAG } from '../../../kernel/system/index.js'
 import { isAging } from '../../../kernel/system/time/index.js'
-import type { LogState } from '../space.js'
+import type { MatchState } from '../space.js'
 import { fieldOf, isObject } from '../values.js'
 import { IntegerMaps } from './integer-maps.js'
 
@@ -54,7 +54,7 @@ export abstract class LazyNetwork {
   /** Puts the messages of one step in flight. */
   abstract send(state: number[], envelopes: readonly number[]): void
   /** The deliveries that are possible at a running node. It may leave out those that differ from `from` or `message`. */
-  abstract deliveries(state: LogState, node: number, from?: number, message?: object): Iterable<PossibleDelivery>
+  abstract deliveries(state: MatchState, node: number, from?: number, message?: object): Iterable<PossibleDelivery>
   abstract deliver(state: number[], delivery: PossibleDelivery): void
   /** After a crash, the node's messages may not have left it. */
   abstract crash(state: number[], node: number): void
@@ -83,7 +83,7 @@ export abstract class LazyNetwork {
     return true
   }
 
-  #delayOf(state: LogState, envelope: number, ticks: number): LinkDelay {
+  #delayOf(state: MatchState, envelope: number, ticks: number): LinkDelay {
     const { cluster, locals, messages } = this.system
     const { synchronous, maxDelay } = cluster.clock!
     const isHeldUp = cluster.budgets.partition > 0 || !locals.has(state[messages.receiverOf(envelope)]!, FLAG.up)
@@ -121,7 +121,7 @@ export abstract class LazyNetwork {
   }
 
   /** A sentence on why a message that the line describes cannot arrive now, if the network has one. */
-  obstacle(_state: LogState, _node: number, _fits: (envelope: number) => boolean): string | undefined {
+  obstacle(_state: MatchState, _node: number, _fits: (envelope: number) => boolean): string | undefined {
     return undefined
   }
 }

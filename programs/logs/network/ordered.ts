@@ -9,7 +9,7 @@
  */
 import { PairTable } from '../../../kernel/base/integers/index.js'
 import { shortValueWords } from '../../../traces/render/index.js'
-import type { LogState } from '../space.js'
+import type { MatchState } from '../space.js'
 import { EMPTY } from './integer-maps.js'
 import { LazyNetwork, type LinkDelay, type PossibleDelivery } from './network.js'
 
@@ -56,7 +56,7 @@ export class OrderedNetwork extends LazyNetwork {
     }
   }
 
-  *deliveries(state: LogState, node: number, from?: number, message?: object): Generator<PossibleDelivery> {
+  *deliveries(state: MatchState, node: number, from?: number, message?: object): Generator<PossibleDelivery> {
     for (const [sender, fields] of this.maps.entries(state[this.nodeCount + node]!)) {
       if (from !== undefined && from !== sender) continue
       const link = this.#unpack(fields)
@@ -101,7 +101,7 @@ export class OrderedNetwork extends LazyNetwork {
     }
   }
 
-  isCutByCrash(state: LogState, from: number, to: number): boolean {
+  isCutByCrash(state: MatchState, from: number, to: number): boolean {
     const link = this.#link(state, from, to)
     const last = link.queue === EMPTY ? CUT : this.#valueAt(link, this.maps.lastKey(link.queue))
     return last !== CUT && this.mayBeUnsent(last >> 1)
@@ -111,7 +111,7 @@ export class OrderedNetwork extends LazyNetwork {
     return this.loses ? !isWhole : this.duplicates || this.mayBeUnsent(envelope)
   }
 
-  override obstacle(state: LogState, node: number, fits: (envelope: number) => boolean): string | undefined {
+  override obstacle(state: MatchState, node: number, fits: (envelope: number) => boolean): string | undefined {
     for (const [, fields] of this.maps.entries(state[this.nodeCount + node]!)) {
       const values = [...this.maps.entries(this.#unpack(fields).queue)].map(([, entry]) => this.#values[entry]!)
       const [first, ...others] = values.filter((value) => value !== CUT).map((value) => value >> 1)
@@ -178,7 +178,7 @@ export class OrderedNetwork extends LazyNetwork {
     return pair
   }
 
-  #link(state: LogState, from: number, to: number): Link {
+  #link(state: MatchState, from: number, to: number): Link {
     return this.#unpack(this.maps.get(state[this.nodeCount + to]!, from) ?? EMPTY)
   }
 

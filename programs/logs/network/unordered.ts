@@ -2,7 +2,7 @@
  * A network without order. An inbox maps each envelope to its copies, and those map an age and a standing to their number. Without a
  * bound on delays, every age is 0.
  */
-import type { LogState } from '../space.js'
+import type { MatchState } from '../space.js'
 import { EMPTY } from './integer-maps.js'
 import { LazyNetwork, type LinkDelay, type PossibleDelivery } from './network.js'
 
@@ -18,7 +18,7 @@ export class UnorderedNetwork extends LazyNetwork {
     for (const envelope of envelopes) this.#change(state, envelope, (copies) => this.#added(copies, standing, 1))
   }
 
-  *deliveries(state: LogState, node: number, _from?: number, message?: object): Generator<PossibleDelivery> {
+  *deliveries(state: MatchState, node: number, _from?: number, message?: object): Generator<PossibleDelivery> {
     for (const [envelope, copies] of this.entriesLike(state[this.nodeCount + node]!, message))
       if (!this.boundsDelays) yield { envelope, way: this.maps.lastKey(copies) }
       else for (const [way] of this.maps.entries(copies, 'descending')) yield { envelope, way }

@@ -3,7 +3,7 @@ import { partialEventText } from '../../../explore/scripts/index.js'
 import { KINDS } from '../../../kernel/base/events/index.js'
 import { EVENT } from '../../../kernel/index.js'
 import { type Line, locationOf } from '../lines.js'
-import type { Miss, PathEntry, LogState } from '../space.js'
+import type { MatchState, Miss, PathEntry } from '../space.js'
 import type { LineDifference } from '../values.js'
 import type { Offer, ProtocolStep, ProtocolSteps } from './steps.js'
 
@@ -18,7 +18,7 @@ export function offerText(steps: ProtocolSteps, offer: Offer, isDetailed: boolea
 
 export function missesOf(
   steps: ProtocolSteps,
-  state: LogState,
+  state: MatchState,
   node: number,
   { fields, mayBeIncomplete }: Line,
 ): Miss[] {

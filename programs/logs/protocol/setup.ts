@@ -6,7 +6,7 @@ import { buildCluster, FLAG, isBound } from '../../../kernel/system/index.js'
 import { TIME_MAX } from '../../../kernel/system/time/index.js'
 import type { LogStart } from '../../../properties/kinds/logs/index.js'
 import { expectKnownName, type Line, lineError, type StepFields } from '../lines.js'
-import { assignLanes, type OperationLanes, isInvocation } from './clients.js'
+import { assignLanes, isInvocation, type OperationLanes } from './clients.js'
 
 /** The options of a format, with those that are functions applied to the log. */
 export interface ProtocolSettings {

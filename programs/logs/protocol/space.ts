@@ -10,12 +10,12 @@ import type { Line, StepFields } from '../lines.js'
 import {
   failedStepText,
   type LogSpace,
+  type MatchState,
   type Miss,
   type Move,
   type NextLines,
   type PathEntry,
   type Replay,
-  type LogState,
   type SearchTurn,
 } from '../space.js'
 import { isWhole } from '../values.js'
@@ -31,7 +31,7 @@ const TICK: ProtocolStep = { kind: EVENT.tick, node: -1, operand: 0, way: 0, rea
 
 export class ProtocolSpace implements LogSpace<ProtocolStep> {
   readonly system: System
-  readonly initial: readonly LogState[]
+  readonly initial: readonly MatchState[]
   readonly start: State
   /** Why a node may have taken operations that the log does not have. */
   unknownOperations: string | undefined
@@ -90,7 +90,7 @@ export class ProtocolSpace implements LogSpace<ProtocolStep> {
     return hasEnded ? [...this.#free, ...this.#unlogged[node]!] : this.#unlogged[node]!
   }
 
-  *matches(before: LogState, line: Line): Generator<Move<ProtocolStep>> {
+  *matches(before: MatchState, line: Line): Generator<Move<ProtocolStep>> {
     const steps = this.#steps
     const node = this.#nodeOf(line)
     const { fields } = line
@@ -102,7 +102,7 @@ export class ProtocolSpace implements LogSpace<ProtocolStep> {
           if (steps.fitsEffects(state[node]!, id, fields, line.mayBeIncomplete)) yield steps.take(state, offer, id)
   }
 
-  turn(state: LogState, heads: NextLines, open: readonly number[]): SearchTurn<ProtocolStep> {
+  turn(state: MatchState, heads: NextLines, open: readonly number[]): SearchTurn<ProtocolStep> {
     if (this.system.cluster.clock === null) return this.#stubbornTurn(state, heads, open, open)
     const deadlineOf = (i: number): number => heads[i]!.fields.time ?? this.#deadlines.get(heads[i]!) ?? Infinity
     const [now, limit] = [this.#steps.timeOf(state), Math.min(...open.map(deadlineOf))]
@@ -120,7 +120,7 @@ export class ProtocolSpace implements LogSpace<ProtocolStep> {
 
   /** `open` are the sequences whose next line may be matched now, and `urgent` those whose line must be. */
   #stubbornTurn(
-    state: LogState,
+    state: MatchState,
     heads: NextLines,
     open: readonly number[],
     urgent: readonly number[],
@@ -163,7 +163,7 @@ export class ProtocolSpace implements LogSpace<ProtocolStep> {
   }
 
   /** Whether the message of a line is in flight, and nothing that its sender does next could stand in for it. */
-  #isSettled(state: LogState, line: Line): boolean {
+  #isSettled(state: MatchState, line: Line): boolean {
     const [steps, { fields }] = [this.#steps, line]
     if (fields.from === undefined) return false
     const spellsOut = (envelope: number): boolean => isWhole(fields.message, this.system.messages.bodyOf(envelope))
@@ -176,7 +176,7 @@ export class ProtocolSpace implements LogSpace<ProtocolStep> {
 
   /** `limit` is the time up to which the clock may advance, if it may. */
   *#unloggedMoves(
-    state: LogState,
+    state: MatchState,
     heads: NextLines,
     nodes: readonly number[],
     limit?: number,
@@ -208,7 +208,7 @@ export class ProtocolSpace implements LogSpace<ProtocolStep> {
     }
   }
 
-  *#movesLike(state: LogState, node: number, pattern: StepFields): Generator<Move<ProtocolStep>> {
+  *#movesLike(state: MatchState, node: number, pattern: StepFields): Generator<Move<ProtocolStep>> {
     const steps = this.#steps
     for (const offer of steps.offers(state, node, pattern))
       for (const id of steps.fitsEvent(offer, pattern) ? steps.reactionsTo(state, offer) : []) {
@@ -218,7 +218,7 @@ export class ProtocolSpace implements LogSpace<ProtocolStep> {
       }
   }
 
-  #readsClock(state: LogState, node: number, fields: StepFields): boolean {
+  #readsClock(state: MatchState, node: number, fields: StepFields): boolean {
     const [steps, { reactions }] = [this.#steps, this.system]
     const isTimed = (id: number): boolean => id >= 0 && reactions.isTimed(reactions.reaction(id))
     if (fields.type === 'clock') return true
@@ -239,7 +239,7 @@ export class ProtocolSpace implements LogSpace<ProtocolStep> {
         : `${id} may take operations without a line; list them in workload, or name the types of its unlogged steps`
   }
 
-  misses(before: LogState, line: Line): Miss[] {
+  misses(before: MatchState, line: Line): Miss[] {
     const state = this.#steps.atTime(before, line.fields.time)
     return state === undefined ? [] : missesOf(this.#steps, state, this.#nodeOf(line), line)
   }

@@ -10,8 +10,8 @@ import { EMPTY } from '../network/integer-maps.js'
 import type { LazyNetwork } from '../network/network.js'
 import { OrderedNetwork } from '../network/ordered.js'
 import { UnorderedNetwork } from '../network/unordered.js'
-import type { Move, LogState } from '../space.js'
-import { agreeInAnyOrder, agrees, type LineDifference, fromJson, listsAgree } from '../values.js'
+import type { MatchState, Move } from '../space.js'
+import { agreeInAnyOrder, agrees, fromJson, type LineDifference, listsAgree } from '../values.js'
 import type { Seat } from './clients.js'
 import type { ProtocolSetup } from './setup.js'
 
@@ -37,7 +37,7 @@ export class ProtocolSteps {
   readonly system: System
   readonly network: LazyNetwork
   readonly ids: readonly string[]
-  readonly initial: LogState
+  readonly initial: MatchState
   /** The first error of a handler. The search goes on without that step, which it may only have guessed. */
   failure: ModelError | undefined
   readonly #timeSlot: number
@@ -62,16 +62,16 @@ export class ProtocolSteps {
     this.initial = state
   }
 
-  timeOf(state: LogState): number {
+  timeOf(state: MatchState): number {
     return this.system.times.timeOf(state[this.#timeSlot]!)
   }
 
-  #skewOf(state: LogState, node: number): number {
+  #skewOf(state: MatchState, node: number): number {
     return this.#timeSlot > 2 * this.ids.length ? state[2 * this.ids.length + node]! : 0
   }
 
   /** Returns `undefined` if that time has passed, or must wait for a message. */
-  atTime(before: LogState, time: number | undefined): LogState | undefined {
+  atTime(before: MatchState, time: number | undefined): MatchState | undefined {
     const ticks = time === undefined ? 0 : time - this.timeOf(before)
     if (ticks <= 0) return ticks === 0 ? before : undefined
     const state = before.with(this.#timeSlot, this.system.times.wordOf(time!))
@@ -79,7 +79,7 @@ export class ProtocolSteps {
   }
 
   /** The events of a node that may fit. Without a type, these are its steps, and not its faults. Calls no handler. */
-  *offers(state: LogState, node: number, fields: StepFields): Generator<Offer> {
+  *offers(state: MatchState, node: number, fields: StepFields): Generator<Offer> {
     const { system } = this
     const local = state[node]!
     const { type, from, message } = fields
@@ -111,7 +111,7 @@ export class ProtocolSteps {
       if (Math.abs(this.#skewOf(state, node) + jump) <= clock!.skew) yield { kind: EVENT.clock, node, operand, way: 0 }
   }
 
-  *#unloggedInvocations(state: LogState, node: number): Generator<Offer> {
+  *#unloggedInvocations(state: MatchState, node: number): Generator<Offer> {
     for (const [way, seats] of this.setup.lanes.unlogged.entries()) {
       const word = state[this.#timeSlot + 1 + way]!
       const seat = seats[Math.floor(word / CLIENT_SCALE)]
@@ -166,7 +166,7 @@ export class ProtocolSteps {
     )
   }
 
-  reactionsTo(state: LogState, { kind, node, operand }: Offer): readonly number[] {
+  reactionsTo(state: MatchState, { kind, node, operand }: Offer): readonly number[] {
     const { reactions, nodeEvents } = this.system
     let stimulus: number
     if (kind === EVENT.deliver) stimulus = stimulusOf(STIMULUS.receive, operand)
@@ -218,7 +218,7 @@ export class ProtocolSteps {
     return after === before && sends.length + completions.length === 0
   }
 
-  take(before: LogState, { kind, node, operand, way }: Offer, reaction: number): Move<ProtocolStep> {
+  take(before: MatchState, { kind, node, operand, way }: Offer, reaction: number): Move<ProtocolStep> {
     const { system, network } = this
     const state = before.slice()
     const step = { kind, node, operand, way, reaction }
@@ -236,7 +236,7 @@ export class ProtocolSteps {
   }
 
   /** Whether a message stays in flight, because the network keeps those that their receiver ignores. */
-  isKept(before: LogState, step: ProtocolStep): boolean {
+  isKept(before: MatchState, step: ProtocolStep): boolean {
     return this.system.cluster.keepsIgnored && this.reactionsTo(before, step).every((id) => this.hasNoEffect(id))
   }
 

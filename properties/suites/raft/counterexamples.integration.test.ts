@@ -1,6 +1,7 @@
 /** Tests the counterexample lengths of Raft's planted bugs, and replays figure 8 of the paper. */
 import { describe, expect, it } from 'vitest'
-import { explain, Judge } from '../../../explore/index.js'
+import { Judge } from '../../../explore/index.js'
+import { explain } from '../../../explore/judging/recorded.js'
 import { describe as describeChoice, Run, type ScheduledEvent, System } from '../../../kernel/index.js'
 import { commitsEarlierTerms } from '../../../models/raft/index.js'
 import { catchVariant } from '../../../test/sampling.js'

@@ -9,7 +9,7 @@
  * streams. The phases after it must still compare and report its violations.
  */
 import { type LedgerFact, runPhases } from '../../../explore/verdicts/ledger/index.js'
-import { ASSERTIONS_HOLD } from '../../../properties/internal.js'
+import { ASSERTIONS_HOLD } from '../../../properties/kinds/failures/index.js'
 import { violatedFailureProperties } from '../../counterexamples/assertions.js'
 import { type CheckPhase, CheckState, type SharedState } from '../check-state.js'
 import { isSafetySettled } from '../proof.js'

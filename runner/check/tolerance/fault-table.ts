@@ -19,7 +19,7 @@ import { checkEvidence } from '../summary.js'
 import { TargetCheck } from '../target-check.js'
 import { allProperties, keepProperties, type TargetOutcome } from '../target-outcome.js'
 import { commandInSetting } from '../wording/commands.js'
-import { FAULT_BUDGETS, type FaultKind, type RowBudgets, faultKinds, oneOfEach } from './fault-kinds.js'
+import { FAULT_BUDGETS, type FaultKind, faultKinds, oneOfEach, type RowBudgets } from './fault-kinds.js'
 import type { FaultRowOutput, FaultTableOutput } from './result.js'
 import { isPassingRow } from './wording.js'
 
@@ -75,7 +75,12 @@ class RowChecker {
   }
 
   /** `exercised` is the budget that the row is about. The runs of the row `fewer` are runs of this one too. */
-  async check(label: string, faults: RowBudgets, exercised?: BudgetName, fewer?: FaultRowOutput): Promise<FaultRowOutput> {
+  async check(
+    label: string,
+    faults: RowBudgets,
+    exercised?: BudgetName,
+    fewer?: FaultRowOutput,
+  ): Promise<FaultRowOutput> {
     const overrides = this.#overridesFor(faults)
     const subject = { label, faults: budgetsJson(faults as Budgets), properties: [] }
     const cluster = this.#clusterWith(faults)

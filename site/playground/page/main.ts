@@ -1,5 +1,5 @@
 /** The playground's page. It runs a stranger's model only when the reader asks, and no model in its own origin. */
-import { allDrafts, type SavedDraft, draftToResume, ModelEdit, isSameModel, setDraftsAside } from './drafts.js'
+import { allDrafts, draftToResume, isSameModel, ModelEdit, type SavedDraft, setDraftsAside } from './drafts.js'
 import { Editor } from './editor.js'
 import { elements } from './elements.js'
 import { type LinkedModel, readLink, SOURCE_LENGTH_MAX, themeOf, writeLink } from './link.js'
