@@ -1,5 +1,8 @@
 /** Says why a search that a limit has ended is large: which parts of the state have the most values, and which of them grow. */
 import { type ComponentGrowth, isGrowing, type SearchReport, type ValueCount } from '../../explore/exhaustive/index.js'
+import { eventOfBudget } from '../../kernel/base/events/index.js'
+import { listText } from '../../kernel/base/index.js'
+import { countOfBudget } from '../../runner/check/wording/index.js'
 import { count, withCommas } from '../../traces/render/index.js'
 import type { LabelledLine } from './coverage-text.js'
 
@@ -16,7 +19,28 @@ export function growthLines(report: SearchReport): LabelledLine[] {
   const lines: LabelledLine[] = values.length === 0 ? [] : [['values', `most distinct: ${values.join(', ')}`]]
   // A symbolic search has no order of states in which anything could grow.
   if (order === 'symbolic') return lines
-  return [...lines, ['growth', fastest ? growthText(fastest) : 'too few states to measure growth']]
+  return [
+    ...lines,
+    ['growth', fastest ? growthText(fastest) : 'too few states to measure growth'],
+    ...budgetLines(report),
+  ]
+}
+
+/** Every budget multiplies the states, although it may add no value to any field. */
+function budgetLines({ budgets, activity }: SearchReport): LabelledLine[] {
+  const spent = activity?.budgets ?? []
+  const repeated = spent.filter((name) => eventOfBudget(name).isFault && budgets[name] > 1 && budgets[name] < Infinity)
+  const texts = [
+    ...(spent.includes('timeout') && budgets.timeout === Infinity
+      ? ['timeouts have no bound, which --bounds can set']
+      : []),
+    ...(repeated.length === 0
+      ? []
+      : [
+          `${listText(repeated.map((name) => countOfBudget(name, budgets[name])))} multiply the states, and --faults can lower them`,
+        ]),
+  ]
+  return texts.map((text) => ['growth', text])
 }
 
 /** Example: `server.log 412 (up to 9 entries, growing)`. */

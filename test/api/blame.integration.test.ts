@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { check } from '../../api/index.js'
-import { assert, suite } from '../../index.js'
+import { assert, sometimes, suite } from '../../index.js'
 import { eventually, type Suite } from '../../properties/index.js'
 import { blameNotes } from '../../runner/check/index.js'
 import { parseTraceOfAny, replayTrace, systemOf } from '../../traces/index.js'
@@ -100,4 +100,26 @@ test('a failed assertion and a violation of liveness have their changes at fault
   const deaf = variant(calm, 'deaf', { till: { receive: { charge: (state) => next(state.set('seen', true)) } } })
   const charges = eventually<TillView>('charges', (view) => chargesOf(view) > 0)
   expect(await blameOf(suite(deaf, [charges]))).toMatchObject({ repairs })
+})
+
+test('a change that only stops the design from working is not called a cause', async () => {
+  const isCharged = sometimes<TillView>('charged', (view) => chargesOf(view) > 0)
+  const signing = variant(till, 'signing', {
+    shop: {
+      invoke: {
+        pay: (state, { id }) => next(state, send('till', { type: 'charge', isSigned: true } as never), complete(id)),
+      },
+    },
+    till: { receive: { charge: (state, message) => ('isSigned' in message ? chargesAgain(state) : next(state)) } },
+  })
+  const entriesBlamedWith = async (goals: (typeof isCharged)[]) =>
+    (await blameOf(suite(signing, [chargesOnce, ...goals])))!.repairs.map(
+      ({ change }) => 'entry' in change && change.entry,
+    )
+  expect(await entriesBlamedWith([])).toEqual(['shop.invoke.pay', 'till.receive.charge'])
+  expect(await entriesBlamedWith([isCharged])).toEqual(['till.receive.charge'])
+  const lossy = { change: { type: 'undo', entry: 'a' }, loses: 'charged', proved: true, runs: 0, states: 1 } as const
+  expect(blameNotes({ target: { config: 'usual' }, blame: { property: 'p', repairs: [lossy] } }, 'p')).toEqual([
+    { label: 'NOTE', text: expect.stringMatching(/may only stop the design from working.*'charged'/) },
+  ])
 })

@@ -122,13 +122,13 @@ describe('NEEDS', () => {
   const needs = (trace: Trace): string => /Needs: .*/.exec(renderProtocolTrace(trace, plain(600)))?.[0] ?? ''
 
   it('claims that every fault is necessary only when the shrinker proved it', () => {
-    expect(needs(replayedEffect)).toContain('without any one of these faults and timeouts the property holds')
+    expect(needs(replayedEffect)).toContain('without any one of these faults and timeouts this run would pass')
     expect(needs({ ...replayedEffect, minimality: 'unshrunk' })).toContain('not shrunk')
     expect(needs({ ...replayedEffect, minimality: 'unshrunk' })).not.toContain('makes the property hold')
   })
 
   it('uses the singular for a single fault', () => {
-    expect(needs(lockWithoutFencing)).toContain('without this fault or timeout the property holds')
+    expect(needs(lockWithoutFencing)).toContain('without this fault or timeout this run would pass')
   })
 
   it('says when no fault was needed at all', () => {

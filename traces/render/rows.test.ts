@@ -56,10 +56,10 @@ describe('NEEDS', () => {
 
   it('claims that each tick is needed, not only all of them together', () => {
     expect(needs(new Story(setting).tick().tick().trace())).toContain(
-      'each tick of time 0→2 (steps 1 to 2); without any one of these faults and timeouts the property holds',
+      'each tick of time 0→2 (steps 1 to 2); without any one of these faults and timeouts this run would pass',
     )
     expect(needs(new Story(setting).tick().trace())).toContain(
-      'time 0→1 (step 1); without this fault or timeout the property holds',
+      'time 0→1 (step 1); without this fault or timeout this run would pass',
     )
   })
 })

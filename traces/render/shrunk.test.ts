@@ -31,11 +31,11 @@ test('a shrunk workload shows the remaining clients and operations, or that they
 test('calls a step necessary only if that was proved', () => {
   const proved = drawn({ ...impatientParticipant, needs: all })
   expect(proved).toContain(
-    '(step 4); without this fault or timeout the property holds; each of the 5 messages that arrive is needed',
+    '(step 4); without this fault or timeout this run would pass; each of the 5 messages that arrive is needed',
   )
   const partly = drawn({ ...impatientParticipant, needs: all.filter((step) => step !== 4) })
   expect(partly).toContain('(step 4) (not needed by itself); each of the 5 messages that arrive is needed')
-  expect(partly).not.toContain('without this fault or timeout the property holds')
+  expect(partly).not.toContain('without this fault or timeout this run would pass')
   const unchecked = drawn({ ...impatientParticipant, minimality: 'unshrunk' })
   expect(unchecked).toContain('not shrunk: some of this may not be needed')
   expect(drawn({ ...impatientParticipant, needs: [] })).toContain('(step 4) (not needed by itself)')

@@ -66,10 +66,11 @@ export function scopeBlocks(outcomes: readonly TargetOutcome[], context: CheckCo
     return [configLabel(outcome), joined(scope), joined(checked), joined(notChecked)]
   })
   const gaps = joined([...uncheckedSettings(started, context).map(({ what }) => what), ...progressGapTexts(started)])
+  const hasFaultTable = started.some(({ tolerance }) => tolerance?.faults !== undefined)
   const unstarted = outcomes.filter(isUnstarted).map(configLabel)
   return [
     textTable(['configuration', 'scope', 'checked', 'not checked'], rows),
-    gaps && plainText(`Not checked: ${gaps}.`),
+    gaps && plainText(`Not checked${hasFaultTable ? ', except in the table of faults' : ''}: ${gaps}.`),
     unstarted.length === 0 ? '' : plainText(`The check ended before it reached ${unstarted.join(', ')}.`),
   ]
 }

@@ -6,7 +6,7 @@
  * only if it also fails in the unchanged design. Nothing here can show that there is no further cause, or count them.
  */
 import { type AnyProtocol, isShipped, System } from '../../../kernel/index.js'
-import type { Trace } from '../../../traces/index.js'
+import { propertyTitle, type Trace } from '../../../traces/index.js'
 import {
   type ChangedDesign,
   type DesignChange,
@@ -20,9 +20,15 @@ import { findScenarioChange } from '../rechecks/scenario.js'
 import { type CleanSearch, type FailingDesign, isTrace } from './failure.js'
 import { stepNamesOf } from './ingredients.js'
 
+export interface Repair extends CleanSearch {
+  readonly change: DesignChange
+  /** The title of a goal that the design meets only without this change. The change may then just stop it from working. */
+  readonly loses?: string
+}
+
 export interface BlameResult {
   /** Each of these alone prevents every failing run that was found, and its search found no other. */
-  readonly repairs: readonly ({ readonly change: DesignChange } & CleanSearch)[]
+  readonly repairs: readonly Repair[]
   /** A run of the unchanged design, found with a change that prevents the counterexample. Only if there is no repair. */
   readonly other?: { readonly change: DesignChange; readonly trace: Trace }
   readonly searches: number
@@ -50,7 +56,9 @@ export function findBlame(failure: FailingDesign, { base, triesSettings }: Blame
     () =>
       triesSettings ? withSettingsChanged(protocol, failure.system.cluster.config).filter(keepsScenario(failure)) : [],
   ]
-  let repairs: (ChangedDesign & CleanSearch)[] = []
+  let repairs: (ChangedDesign & Repair)[] = []
+  /** They are reported only if nothing better is known. */
+  const lossy: typeof repairs = []
   const others: NonNullable<BlameResult['other']>[] = []
   let searches = 0
   // The next kind of change is tried only if this one has told nothing.
@@ -65,7 +73,10 @@ export function findBlame(failure: FailingDesign, { base, triesSettings }: Blame
       const share = Math.min(1, Math.max(SHARES.least, total - failure.spent))
       const result = failure.search(candidate, share)
       if (!isTrace(result)) {
-        if (result !== undefined) repairs.push({ ...candidate, ...result })
+        if (result === undefined) continue
+        const [lost] = failure.goalsLostBy(candidate)
+        if (lost === undefined) repairs.push({ ...candidate, ...result })
+        else lossy.push({ ...candidate, ...result, loses: propertyTitle(lost) })
         continue
       }
       // A run that refutes an unproved repair matters even after one was found.
@@ -78,7 +89,9 @@ export function findBlame(failure: FailingDesign, { base, triesSettings }: Blame
       repairs = repairs.filter((each) => failure.survives(trace, each) === false)
     }
   }
-  const found = repairs.map(({ protocol: _, patch: __, ...repair }) => repair)
+  const found = (repairs.length + others.length > 0 ? repairs : lossy).map(
+    ({ protocol: _, patch: __, ...repair }) => repair,
+  )
   // The last run was found with a change that prevents all earlier ones, so it has the least in common with them.
   return { repairs: found, searches, ...(found.length === 0 && others.length > 0 && { other: others.at(-1)! }) }
 }

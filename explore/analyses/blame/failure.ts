@@ -1,5 +1,5 @@
 /** A counterexample together with its design, and the two things that are asked of a change to that design. */
-import { isLiveness, isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
+import { isLiveness, isQuiescenceProperty, isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, modelKind, System, type SystemOptions } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { shrinkRun, systemOptionsOf, type Trace, unshrunkScenarioOf } from '../../../traces/index.js'
@@ -49,6 +49,8 @@ export interface FailureOptions {
   readonly trace: Trace
   /** Returns the model to search and its property. They are derived from the protocol if the failure is an assertion. */
   readonly judged: (protocol: AnyProtocol) => { readonly protocol: AnyProtocol; readonly property: AnyProperty }
+  /** The other properties that should hold here, and that a design which does nothing would fail: `sometimes` and `finally`. */
+  readonly goals: readonly AnyProperty[]
   readonly effort: ShortEffort
   readonly shouldStop: () => boolean
 }
@@ -60,6 +62,7 @@ export class FailingDesign {
   readonly system: System
   /** The work of all searches so far, in units of the effort of one. */
   spent = 0
+  #missedAsWritten: readonly AnyProperty[] | undefined
 
   constructor(readonly options: FailureOptions) {
     this.system = new System(options.protocol, { ...options.setting, checkPurity: false })
@@ -69,12 +72,10 @@ export class FailingDesign {
    * Returns a violation of the altered design, or what was searched with this share of the effort. Returns `undefined` if the verdict
    * is unknown, or a handler throws.
    */
-  search({ protocol: altered, patch, budgets, mayHappen }: Alteration, share = 1): Trace | CleanSearch | undefined {
-    const { setting, trace, judged, effort, shouldStop } = this.options
-    const { cluster } = this.system
-    const config = patch === undefined ? setting.config : { ...cluster.config, ...patch }
-    const given = { ...setting, config, faults: { ...setting.faults, ...budgets }, checkPurity: false }
-    const conditions = trialConditionsOf(trace, given, cluster.declaredHorizon ?? 0)
+  search(alteration: Alteration, share = 1): Trace | CleanSearch | undefined {
+    const { judged, effort, shouldStop } = this.options
+    const { protocol: altered, mayHappen } = alteration
+    const conditions = this.#conditionsOf(alteration)
     return unlessBroken(() => {
       const { protocol, property } = judged(altered ?? this.options.protocol)
       // A machine has no rollouts, so its runs get their work.
@@ -115,6 +116,42 @@ export class FailingDesign {
         proof: { activity, freeTimerStates, diagnostics, declarations } as NonNullable<CleanSearch['proof']>,
       }
     })
+  }
+
+  /** The goals that a short search of the design meets as it is written, and misses once it is altered. */
+  goalsLostBy(alteration: Alteration): AnyProperty[] {
+    const missed = this.#missedGoals(alteration)
+    if (missed.length === 0) return []
+    this.#missedAsWritten ??= this.#missedGoals({})
+    return missed.filter((goal) => !this.#missedAsWritten!.includes(goal))
+  }
+
+  #missedGoals(alteration: Alteration): readonly AnyProperty[] {
+    const { protocol, goals, effort, shouldStop } = this.options
+    if (goals.length === 0) return []
+    const limits = { batchRuns: BATCH_RUNS, workMax: effort.runWork + effort.rolloutWork, wanted: [], watched: [] }
+    const missed = unlessBroken(() => {
+      const options = { ...this.#conditionsOf(alteration), ...limits, shouldStop }
+      const trial = new Trial(alteration.protocol ?? protocol, goals, options)
+      const searchLimits = { states: effort.states, callsMax: effort.calls }
+      const isReached = (goal: AnyProperty): boolean =>
+        trial.findRun(goal, effort.runs) !== undefined ||
+        (effort.states > 0 && trial.search(goal, searchLimits).verdict.verdict === 'valid')
+      return goals.filter((goal) => {
+        if (isReachability(goal)) return !isReached(goal)
+        const { isViolated, hasStall } = trial.recheck(goal, { runs: BATCH_RUNS })
+        return isViolated || hasStall
+      })
+    })
+    return missed ?? goals
+  }
+
+  #conditionsOf({ patch, budgets }: Alteration) {
+    const { setting, trace } = this.options
+    const { cluster } = this.system
+    const config = patch === undefined ? setting.config : { ...cluster.config, ...patch }
+    const given = { ...setting, config, faults: { ...setting.faults, ...budgets }, checkPurity: false }
+    return trialConditionsOf(trace, given, cluster.declaredHorizon ?? 0)
   }
 
   /** Whether the steps of a trace violate the property in the altered design too. It is `undefined` if a handler throws. */

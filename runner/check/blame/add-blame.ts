@@ -4,15 +4,17 @@
  */
 import type { ShortEffort } from '../../../explore/analyses/blame/index.js'
 import type { PropertyVerdict } from '../../../explore/index.js'
-import { isReachability, isScript } from '../../../kernel/base/property-kinds/index.js'
+import { isQuiescenceProperty, isReachability, isScript } from '../../../kernel/base/property-kinds/index.js'
+import type { AnyProperty } from '../../../properties/index.js'
 import type { Trace } from '../../../traces/index.js'
 import type { AdvisedOutcome } from '../../counterexamples/advice.js'
 import type { FaultBudgets } from '../../loading/fault-budgets.js'
-import type { Target } from '../../loading/targets.js'
+import { expected, type Target } from '../../loading/targets.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import { reportPhase } from '../../platform/activity/index.js'
 import { optionalPart } from '../../platform/optional-part.js'
 import { answerTo, type JobRunner } from '../../workers/deadline.js'
+import { keepProperties } from '../target-outcome.js'
 import type { Blame, WithBlame } from './result.js'
 import { shortSearchOutput } from './short-search.js'
 
@@ -80,13 +82,28 @@ async function findBlameOf(
   const effort = { ...EFFORT, states: Math.min(EFFORT.states, states) }
   // A remedy is a change of settings that has had a longer recheck.
   const triesSettings = advice?.get(property)?.status !== 'fix'
-  const job = { type: 'blame', target: wireTarget(target, faults), trace, effort, triesSettings } as const
+  const isGoal = (each: AnyProperty): boolean =>
+    (isReachability(each) || isQuiescenceProperty(each)) &&
+    !each.lemma &&
+    each.name !== property &&
+    expected(target, each) === 'holds'
+  const job = {
+    type: 'blame',
+    target: wireTarget(keepProperties(target, isGoal), faults),
+    trace,
+    effort,
+    triesSettings,
+  } as const
   const found = await optionalPart('the change at fault', answerTo<'blame'>(runner, job).catch(unlessStopped(runner)))
   if (!found) return undefined
   // The hint about durable fields gives that advice, and only if the other properties still hold.
   const repairs = found.repairs
     .filter(({ change }) => change.type !== 'durable')
-    .map((each) => ({ change: each.change, ...shortSearchOutput(target, property, each) }))
+    .map((each) => ({
+      change: each.change,
+      ...(each.loses !== undefined && { loses: each.loses }),
+      ...shortSearchOutput(target, property, each),
+    }))
   if (found.other === undefined) return repairs.length === 0 ? undefined : { property, repairs }
   const { change, trace: otherTrace } = found.other
   const file = save(target, otherTrace)

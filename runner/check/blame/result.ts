@@ -18,7 +18,11 @@ export interface ShortSearchOutput {
 /** It concerns one property in one configuration, and never shows that the design has no other bug. */
 export interface BlameOutput {
   /** Each of these changes alone prevents the counterexample, and a search found no other with it. */
-  readonly repairs: readonly (ShortSearchOutput & { readonly change: DesignChange })[]
+  readonly repairs: readonly (ShortSearchOutput & {
+    readonly change: DesignChange
+    /** The title of a `sometimes` or `finally` that a short search met only without the change, which may just stop the design from working. */
+    readonly loses?: string
+  })[]
   /** Another counterexample of the unchanged design. It was found with `change`, which prevents the first. */
   readonly alsoFails?: {
     readonly change: DesignChange

@@ -16,6 +16,11 @@ export function blameNotes(
   if (blame?.property !== property) return []
   const { repairs, alsoFails } = blame
   if (alsoFails !== undefined) return [otherRunNote(alsoFails)]
+  const [lossy] = repairs.filter(({ loses }) => loses !== undefined)
+  if (lossy !== undefined) {
+    const text = `${changeText(lossy.change)} prevents this violation, but may only stop the design from working: a short search then misses '${lossy.loses}'.`
+    return [{ label: 'NOTE', text: text[0]!.toUpperCase() + text.slice(1) }]
+  }
   const proofs = repairs.filter(({ proved }) => proved)
   const unproved = repairs.filter(({ proved }) => !proved)
   const config = typeof target.config === 'string' ? target.config : 'this configuration'

@@ -19,6 +19,7 @@ import { loadWireTarget, type WireTarget } from '../../loading/wire-target.js'
 import { runWithinCpuTime } from '../../workers/watchdog.js'
 
 interface FailureJob {
+  /** Its properties are the goals that a change must keep. */
   readonly target: WireTarget
   readonly trace: Trace
   readonly effort: ShortEffort
@@ -50,13 +51,13 @@ export async function answerBlameJob(
 ): Promise<BlameAnswers[keyof BlameAnswers]> {
   const { trace, effort } = job
   const { name } = trace.property
-  const { suite, protocol, options: setting } = await loadWireTarget(job.target)
+  const { suite, protocol, properties: goals, options: setting } = await loadWireTarget(job.target)
   const judged = (design: AnyProtocol) =>
     isAssertionsProperty(suite, name)
       ? recordFailures(failureKindNamed(name), design, () => new System(design, setting))
       : { protocol: design, property: suite.properties.find((each) => each.name === name)! }
   const answer = () => {
-    const failure = new FailingDesign({ protocol, setting, trace, judged, effort, shouldStop })
+    const failure = new FailingDesign({ protocol, setting, trace, judged, goals, effort, shouldStop })
     if (job.type === 'triggers') return findTriggers(failure)
     // The handlers of a copy work on states of their own classes, so those of its original cannot take their place.
     const isVariant = suite.copiedFrom === undefined && protocol.variant !== null

@@ -57,7 +57,14 @@ export async function faultTableOf(
   const passed = kinds.filter((kind, i) => !kind.isPermanent && isPassingRow(byKind[i]![0]!))
   const label = `1 of each that passed${kinds.some((kind, i) => kind.isPermanent && isPassingRow(byKind[i]![0]!)) ? ', none permanent' : ''}`
   const together = passed.length > 1 ? [await checker.check(label, oneOfEach(passed))] : []
-  return { properties: judged.map(propertyTitle), rows: [none, ...byKind.flat(), ...together] }
+  const omitted = outcome.properties.filter(
+    (each) => !promises.includes(each) && !each.lemma && !isReachability(each) && !isScript(each),
+  )
+  return {
+    properties: judged.map(propertyTitle),
+    omitted: omitted.map(propertyTitle),
+    rows: [none, ...byKind.flat(), ...together],
+  }
 }
 
 class RowChecker {

@@ -16,6 +16,8 @@ export interface ToleranceOutput {
 export interface FaultTableOutput {
   /** The titles of the properties that each row has checked. */
   readonly properties: readonly string[]
+  /** The titles of the guarantees that no row has checked, since they may be violated with the declared faults already. */
+  readonly omitted: readonly string[]
   readonly rows: readonly FaultRowOutput[]
 }
 

@@ -40,7 +40,11 @@ const quoted = (titles: readonly string[]): string => listText(titles.map((title
 const searchedText = ({ runs, states }: Pick<ShortSearchOutput, 'runs' | 'states'>): string =>
   `passed ${listText([...(runs > 0 ? [count(runs, 'run')] : []), ...(states > 0 ? [count(states, 'state')] : [])]) || 'a search'}`
 
-function faultsTable(subject: string, { properties, rows }: FaultTableOutput, budgets: Budgets): ToleranceTable {
+function faultsTable(
+  subject: string,
+  { properties, omitted, rows }: FaultTableOutput,
+  budgets: Budgets,
+): ToleranceTable {
   const bounds = limitsText(Object.fromEntries(Object.entries(budgets).filter(([name]) => isBound(name))) as Budgets)
   const { command } = rows.find(({ result }) => result === 'violated' || result === 'error') ?? {}
   // A second occurrence of a fault mostly has the result of the first.
@@ -52,7 +56,7 @@ function faultsTable(subject: string, { properties, rows }: FaultTableOutput, bu
         : text,
     )
   return {
-    title: `Faults in place of those of ${subject}`,
+    title: `Results for ${subject} with other faults${omitted.length === 0 ? '' : `, apart from ${quoted(omitted)}`}`,
     rows: rows.map(({ label }, i) => [label, texts[i]!]),
     notes: [
       `Scope: the nodes and operations of this configuration${bounds && `, with ${bounds}`}. No row affects the exit code.`,
@@ -96,7 +100,10 @@ function triggersTable(subject: string, triggers: TriggersOutput, budgets: Budge
     rows: [
       ...failsWith.map(
         ({ ingredients, steps }) =>
-          [`with ${listText(ingredients) || nothing}`, `violated in ${count(steps, 'step')}`] as const,
+          [
+            `with ${ingredients.length === 0 ? nothing : `only ${listText(ingredients)}`}`,
+            `violated in ${count(steps, 'step')}`,
+          ] as const,
       ),
       ...without.map(({ ingredients, search }) => [`without ${listText(ingredients)}`, resultOf(search)] as const),
     ],

@@ -3,7 +3,7 @@
 export { assumptionPhrases } from './assumptions.js'
 export { commandForTarget, guidedCommand } from './commands.js'
 export { errorBudgetOf } from './error-budget.js'
-export { budgetsText, limitsText, reachedWithText } from './faults-text.js'
+export { budgetsText, countOfBudget, limitsText, reachedWithText } from './faults-text.js'
 export { livenessGaps, livenessPassText } from './liveness-text.js'
 export { effortStep, livenessStep, type NextStep, proofStep, searchHints } from './next-steps.js'
 export { progressGapTexts } from './progress-gaps.js'
