@@ -15,7 +15,7 @@ export const PROOF_CALL_WORK = 5
  * The share of the searches while the user waits for the counterexample. Those of a protocol get more, because they also simplify its
  * scenario, and so decide how readable it is. Those of a machine can only save steps.
  */
-const PROMPT_SHARE = { protocol: 500_000, machine: 60_000 }
+const PROMPT_SHARE = { forProtocol: 500_000, forMachine: 60_000 }
 
 /** A state limit above the default raises the share of the searches in proportion. */
 export function shrinkBudgetFor(states: number): ShrinkBudget {
@@ -24,7 +24,7 @@ export function shrinkBudgetFor(states: number): ShrinkBudget {
 
 /** The budget for a counterexample that is to be printed at once. If its searches are not spent, a larger one gives the same trace. */
 export const promptBudgetFor = ({ native }: System): ShrinkBudget =>
-  new ShrinkBudget({ ...SHRINK_SHARES, search: native ? PROMPT_SHARE.machine : PROMPT_SHARE.protocol })
+  new ShrinkBudget({ ...SHRINK_SHARES, search: native ? PROMPT_SHARE.forMachine : PROMPT_SHARE.forProtocol })
 
 export interface ProofOptions {
   /** The limit of each search. */

@@ -9,9 +9,10 @@ import {
   RECOVERIES,
   recoveriesNeeded,
 } from '../../../kernel/base/events/index.js'
+import type { Budgets } from '../../../kernel/index.js'
 import { countOfBudget } from '../wording/faults-text.js'
 
-export type RowBudgets = { readonly [name in BudgetName]?: number }
+export type RowBudgets = Partial<Budgets>
 
 export interface FaultKind {
   /** The budget that must be spent for the row to mean anything. */
