@@ -3,7 +3,7 @@
  */
 import { watchLoad } from '../load.js'
 import { median } from '../measure.js'
-import { markdown, sectionText, writeSection } from '../results.js'
+import { machine, markdown, sectionText, writeSection } from '../results.js'
 import { formatSignificant, SPREAD_HEADER, spreadCells } from '../spread.js'
 import { formatCount, table } from '../text.js'
 import { type Cost, hasGnuTime } from '../timed.js'
@@ -157,7 +157,8 @@ interface Report {
 
 /**
  * Runs the selected searches in order and sets the exit code. Each row is saved as soon as it is done, so an
- * interrupted run can be continued; other rows are kept. A row that was measured under load is only printed.
+ * interrupted run can be continued; other rows are kept if they are from the same machine and versions, since the section
+ * names only one of each. A row that was measured under load is only printed.
  */
 export function report({ peer, size, versions, searches, names, runTheirs, method }: Report): void {
   const section = {
@@ -177,7 +178,9 @@ export function report({ peer, size, versions, searches, names, runTheirs, metho
     measured.push(row)
     const remark = difference !== undefined ? `DIFFERENT: ${difference}` : missing && `not compared: ${missing}`
     if (remark) process.stdout.write(`${search.name}: ${remark}.\n`)
-    const known = knownRows(sectionText(section.name), header(peer))
+    const recorded = sectionText(section.name)
+    const isSameSetup = recorded.includes(`${[machine(), ...versions].join(' · ')}\n`)
+    const known = knownRows(isSameSetup ? recorded : '', header(peer))
     known.set(search.name, { row, ...(remark ? { remark: `${search.name}: ${redactPaths(remark)}.` } : {}) })
     const entries = searches.flatMap(({ name }) => known.get(name) ?? [])
     const rows = entries.map((entry) => entry.row)
