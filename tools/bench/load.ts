@@ -1,5 +1,6 @@
 /** Detects CPU use by other processes, under which no figure is recorded. The load average lags by a minute. */
 import { readdirSync, readFileSync } from 'node:fs'
+import { setTimeout as sleep } from 'node:timers/promises'
 
 /** Processors that other processes may keep busy. */
 const LOAD_MAX = 0.25
@@ -84,7 +85,12 @@ export function watchLoad(): void {
 
 export const sampleLoad = (): void => meter?.sample()
 
-export const skipLoadWindow = (): void => meter?.skipWindow()
+/** Call after a measurement whose processes count as others. The load is then measured in a pause that fills a window. */
+export async function sampleLoadInPause(): Promise<void> {
+  meter?.skipWindow()
+  await sleep(1000 * WINDOW_SECONDS + 100)
+  sampleLoad()
+}
 
 /** Returns whether the machine was idle since `watchLoad`. If not, says so and sets exit code 3. */
 export function mayRecord(what: string): boolean {

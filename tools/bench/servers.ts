@@ -4,7 +4,7 @@ import { chmodSync, cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync } fro
 import { cpus, tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { sampleLoad, skipLoadWindow } from './load.js'
+import { sampleLoadInPause } from './load.js'
 import { COMMAND, fromRoot } from './paths.js'
 import { descendantsOf, processTable } from './processes.js'
 import { reportTable } from './results.js'
@@ -17,8 +17,6 @@ const RUN_COUNTS = [100, 1_000, 10_000]
 const RANDOM_RUNS_ONLY = ['--states', '0', '--guided', '0', '--workers', '1']
 /** A supervisor removes the server after the command has ended. */
 const CLEAN_UP_MS = 1_000
-/** Servers outlive their command and count as other load, so the load is measured in a pause after each one. */
-const PAUSE_MS = 3_100
 const RECORDED_SECONDS = 600
 
 interface MemoryUse {
@@ -80,9 +78,8 @@ async function measure(
   rmSync(out, { recursive: true })
   if (code !== expectedCode) throw new Error(`${command.join(' ')} ended with exit code ${code}`)
   const cpuSeconds = busySeconds() - busy
-  skipLoadWindow()
-  await sleep(PAUSE_MS)
-  sampleLoad()
+  // Servers outlive their command, and so count as other load.
+  await sampleLoadInPause()
   return { seconds, cpuSeconds, violationSeconds, memory }
 }
 

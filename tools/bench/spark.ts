@@ -4,20 +4,27 @@ import { once } from 'node:events'
 import { appendFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { sampleLoadInPause } from './load.js'
 import { COMMAND, fromRoot } from './paths.js'
 import { descendantsOf, isSparkExecutor, processTable } from './processes.js'
+import { reportTable, type TableResult } from './results.js'
 import { createSparkHome } from './spark-home.js'
-import { formatCount, table } from './text.js'
+import { formatCount } from './text.js'
 
 export const SPARK_USAGE = 'spark scaling|overhead [seconds] [jobs], spark memory [keys …]'
 
 /** Random runs only, so that the shards are equal. */
 const WORKLOAD = ['raft', '--states', '0', '--guided', '0', '--json']
 const CALIBRATION_RUNS = 10_000
+const SHARD_SECONDS = 30
+const SHARDS = 2
+const KEY_COUNTS = [1_000, 10_000]
 const OPERATIONS_PER_KEY = 2_000
 /** Keys in use at one time. Each is retired after its operations, as in Jepsen's `independent` workloads. */
 const LIVE_KEYS = 50
 const SAMPLE_MS = 500
+
+type Result = Pick<TableResult, 'about' | 'header' | 'rows'>
 
 interface Measured {
   readonly stdout: string
@@ -41,6 +48,11 @@ class Cluster {
     })
   }
 
+  get version(): string {
+    const jars = readdirSync(join(this.#home, 'jars')).join('\n')
+    return /^spark-core_[\d.]+-(.+)\.jar$/m.exec(jars)![1]!
+  }
+
   async run(args: readonly string[], sample?: (pid: number) => void): Promise<Measured> {
     const begin = performance.now()
     const env = { ...process.env, SPARK_HOME: this.#home }
@@ -55,7 +67,10 @@ class Cluster {
     const [code] = await once(child, 'close')
     clearInterval(timer)
     if (code !== 0 && code !== 2) throw new Error(`faultline ${args.join(' ')} ended with ${code}`)
-    return { stdout: Buffer.concat(chunks).toString(), seconds: (performance.now() - begin) / 1000 }
+    const seconds = (performance.now() - begin) / 1000
+    // Spark does not wait for its Python workers, so their time and that of their shards counts as other load.
+    await sampleLoadInPause()
+    return { stdout: Buffer.concat(chunks).toString(), seconds }
   }
 
   /** `jobSeconds` is the time from the submission of the first Spark job to the end of the last. */
@@ -82,18 +97,22 @@ async function calibrate(cluster: Cluster, seconds: number, jobs: number): Promi
   return ['check', ...WORKLOAD, '--runs', String(Math.ceil(runsPerSecond * seconds * jobs))]
 }
 
-async function measureScaling(cluster: Cluster, seconds = 30, jobs = 2): Promise<void> {
+const aboutJobs = (jobs: number): string =>
+  `One run each, with ${jobs} shards of random Raft runs. *Jobs* is the time from the first Spark job's submission to the ` +
+  "end of the last; the whole command adds Spark's start and the merge."
+
+async function measureScaling(cluster: Cluster, seconds = SHARD_SECONDS, jobs = SHARDS): Promise<Result> {
   const check = [...(await calibrate(cluster, seconds, jobs)), '--shards', String(jobs)]
   const [one, two] = [await cluster.spark(1, check), await cluster.spark(2, check)]
   const row = (name: string, a: number, b: number) => [name, a.toFixed(1), b.toFixed(1), (a / b).toFixed(2)]
-  table(
-    `faultline spark ${check.join(' ')}, wall seconds`,
-    ['', 'one executor', 'two executors', 'speed-up'],
-    [row('the jobs', one.jobSeconds, two.jobSeconds), row('the whole command', one.seconds, two.seconds)],
-  )
+  return {
+    about: `${aboutJobs(jobs)} The executors share the cores with the driver and with Node's background threads.`,
+    header: ['wall seconds', 'one executor', 'two executors', 'speed-up'],
+    rows: [row('jobs', one.jobSeconds, two.jobSeconds), row('whole command', one.seconds, two.seconds)],
+  }
 }
 
-async function measureOverhead(cluster: Cluster, seconds = 30, jobs = 2): Promise<void> {
+async function measureOverhead(cluster: Cluster, seconds = SHARD_SECONDS, jobs = SHARDS): Promise<Result> {
   const check = await calibrate(cluster, seconds, jobs)
   let plain = 0
   for (let i = 1; i <= jobs; i++)
@@ -101,15 +120,15 @@ async function measureOverhead(cluster: Cluster, seconds = 30, jobs = 2): Promis
       .seconds
   const onSpark = await cluster.spark(1, [...check, '--shards', String(jobs)])
   const row = (name: string, time: number) => [name, time.toFixed(1), `${((time / plain - 1) * 100).toFixed(1)}%`]
-  table(
-    `${jobs} shards of faultline ${check.join(' ')}, one after another`,
-    ['', 'wall seconds', 'overhead'],
-    [
-      row('check --shard', plain),
-      row('on one executor, with the transfer of the archive', onSpark.jobSeconds),
-      row("the whole command, with Spark's start and the merge", onSpark.seconds),
+  return {
+    about: aboutJobs(jobs),
+    header: ['one shard after the other', 'wall seconds', 'overhead'],
+    rows: [
+      ['`check --shard`', plain.toFixed(1), ''],
+      row('jobs on one executor', onSpark.jobSeconds),
+      row('whole command', onSpark.seconds),
     ],
-  )
+  }
 }
 
 /** Writes a linearizable history of events: on each key, a read overlaps each write. One file per group of live keys. */
@@ -129,7 +148,7 @@ function writeHistory(folder: string, keys: number): void {
   }
 }
 
-async function measureMemory(cluster: Cluster, sizes: readonly number[]): Promise<void> {
+async function measureMemory(cluster: Cluster, sizes: readonly number[]): Promise<Result> {
   const rows: string[][] = []
   let smallest: number | undefined
   for (const keys of sizes) {
@@ -160,24 +179,30 @@ async function measureMemory(cluster: Cluster, sizes: readonly number[]): Promis
       seconds.toFixed(0),
     ])
   }
-  table(
-    'faultline spark history on two executors with 512 MB of Java heap: peak resident MB of an executor',
-    ['operations', 'keys', 'Java', 'Python and Node', 'together', 'ratio', 'wall seconds'],
+  return {
+    about: 'Peak resident memory of an executor in `spark history`, with two executors and 512 MB of Java heap.',
+    header: ['operations', 'keys', 'Java, MB', 'Python and Node, MB', 'together, MB', 'ratio', 'wall seconds'],
     rows,
-  )
+  }
 }
 
-export async function benchSpark([part, ...words]: readonly string[]): Promise<void> {
+/** With sizes of its own, a part prints its result and leaves RESULTS.md alone. */
+export async function benchSpark([part = '', ...words]: readonly string[]): Promise<void> {
   const numbers = words.map(Number)
-  if (!/^(scaling|overhead|memory)$/.test(part ?? '') || !numbers.every((number) => number > 0)) {
+  if (!/^(scaling|overhead|memory)$/.test(part) || !numbers.every((number) => number > 0)) {
     process.stderr.write(`expected ${SPARK_USAGE}\n`)
     process.exitCode = 254
     return
   }
   const cluster = new Cluster()
   try {
-    if (part === 'memory') await measureMemory(cluster, numbers.length === 0 ? [1_000, 10_000] : numbers)
-    else await (part === 'scaling' ? measureScaling : measureOverhead)(cluster, numbers[0], numbers[1])
+    const isRecorded = numbers.length === 0
+    const result = await (part === 'memory'
+      ? measureMemory(cluster, isRecorded ? KEY_COUNTS : numbers)
+      : (part === 'scaling' ? measureScaling : measureOverhead)(cluster, numbers[0], numbers[1]))
+    const about = `${result.about} The machine was idle before and after each command.`
+    const versions = [`Spark ${cluster.version}, \`local-cluster\``]
+    reportTable('spark', { ...result, about, name: part, title: `Spark: ${part}`, versions }, isRecorded)
   } finally {
     rmSync(cluster.folder, { recursive: true, force: true })
   }
