@@ -35,7 +35,7 @@ export class MachineRowModel implements RowModel {
   readonly actions: Watch['functions']
   readonly constraint: Watch['functions'][number] | undefined
   readonly internedCount: (() => number) | undefined
-  readonly misses = new MissTally()
+  readonly misses: MissTally
   /** The address of each `Branching`, and of each order that they use. */
   readonly #branchings = new Map<Branching, number>()
   readonly #orders = new Map<string, { readonly at: number; length: number }>()
@@ -51,6 +51,7 @@ export class MachineRowModel implements RowModel {
     readonly forms?: MachineCanonicalForms,
   ) {
     this.words = system.layout.length
+    this.misses = new MissTally(this.words)
     const { layout, constraint } = system
     this.#isNarrow =
       layout.length <= 4 &&
@@ -81,7 +82,7 @@ export class MachineRowModel implements RowModel {
     const misses = this.misses.predicates.getOrInsertComputed(location, () => new Misses())
     return (state) => {
       const result = evaluate(state)
-      misses.note(result.read)
+      this.misses.note(misses, result.read)
       return result
     }
   }
@@ -110,7 +111,8 @@ export class MachineRowModel implements RowModel {
 
   #evaluateAction(action: number): RowAnswer {
     const { answer, read } = this.system.outcomeOf(action, this.state())
-    this.misses.actions.getOrInsertComputed(this.system.actions[action]!.action, () => new Misses()).note(read)
+    const misses = this.misses.actions.getOrInsertComputed(this.system.actions[action]!.action, () => new Misses())
+    this.misses.note(misses, read)
     if (answer === NO_OUTCOME) return { answer: 0, read: read.map(readOf) }
     const branching = this.system.branchingOf(answer)
     if (branching !== undefined) return { answer: this.#addressOf(branching), read: read.map(readOf) }

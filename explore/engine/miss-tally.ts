@@ -19,4 +19,23 @@ export class MissTally {
   readonly actions = new Map<string, Misses>()
   /** By the words that name the function in errors: `constraint`, or `property 'name'`. */
   readonly predicates = new Map<string, Misses>()
+  /** The calls of all functions. */
+  count = 0
+  /** By word, the calls that have read it whole. They are not sampled, because the order of the calls depends on the threads. */
+  readonly #reads: Float64Array
+
+  constructor(words: number) {
+    this.#reads = new Float64Array(words)
+  }
+
+  note(misses: Misses, read: readonly PackedField[]): void {
+    this.count++
+    misses.note(read)
+    for (const { word, mask, projection } of read) if (mask < 0 && !projection) this.#reads[word]!++
+  }
+
+  /** The share of the calls that have read a field without a domain. */
+  readShareOf({ word }: PackedField): number {
+    return this.#reads[word]! / Math.max(1, this.count)
+  }
 }

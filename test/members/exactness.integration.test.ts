@@ -33,6 +33,14 @@ test('a predicate that counts its calls sees only the actual members', () => {
   expect(findings[0]!.length).toBe(6)
 })
 
+test('a callback of map that counts its calls sees only the actual members', () => {
+  const { findings } = searchVotes([1, 2, 3], (votes) => {
+    let seen = 0
+    return votes.map((vote) => `${vote} of ${++seen}`).size > 0 && seen === 3
+  })
+  expect(findings[0]!.length).toBe(6)
+})
+
 test('a predicate that would throw for an absent member is not blamed', () => {
   const Vote = Record<{ reasons: List<number> | null }>({ reasons: null })
   const all = [Vote(), Vote({ reasons: List([1]) })]
@@ -88,4 +96,10 @@ test('a search that reads a Set by its members makes few calls, and one that lis
   const listing = searchSubsets((numbers) => [...numbers].length > 20)
   expect(listing.distinct).toBe(4096)
   expect(listing.notes).toMatchObject([{ message: expect.stringContaining('this line reads many members of numbers') }])
+})
+
+test('a search that asks about the result of map makes few calls', () => {
+  const { distinct, handlerCalls, notes } = searchSubsets((numbers) => numbers.map((n) => n > 6).size > 2)
+  expect({ distinct, notes }).toEqual({ distinct: 4096, notes: [] })
+  expect(handlerCalls).toBeLessThan(4096)
 })

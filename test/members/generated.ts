@@ -54,6 +54,13 @@ const GUARDS: readonly Guard[] = [
       .add(messageFor(node, k))
       .delete(messageFor(node, 0))
       .count((m) => m.n === 0) !== 2,
+  ({ msgs, x }, node, k) => !msgs.map((m) => (m.to === node ? m.n + x : -1)).has(k),
+  ({ msgs }, node, k) => msgs.filter((m) => m.to !== node).map((m) => m.n).size !== k,
+  ({ seen }, node, k) => seen.get(node).map((n) => n % (k + 1)) === seen.get(node),
+  ({ msgs }, _, k) => {
+    let calls = 0
+    return !msgs.map(() => ++calls).has(3 * k + 1)
+  },
   ({ seen }, node, k) => seen.get(node).add(k) !== seen.get(node),
   ({ seen }, node, k) => seen.get(node).delete(k) === seen.get(node),
   ({ seen }, node, k) => !seen.get(node).equals(Set([k])) && !seen.get(node).isSuperset([0, 1, 2]),
@@ -141,6 +148,12 @@ const ORDERED_EFFECTS: readonly Effect[] = [
     x: fold(msgs.delete(messageFor(node, 0)).add(messageFor(node, k)).valueSeq().map(codeOf)),
   }),
   ({ msgs }, node, k) => ({ x: fold(msgs.subtract([messageFor(node, k), messageFor('a', 1)]).map(codeOf)) }),
+  ({ msgs }, _, k) => {
+    let shift = k
+    const image = msgs.map((m) => m.n + shift + 3 * NODES.indexOf(m.to))
+    shift++
+    return { x: fold(image.add(shift)), kept: List([image]) }
+  },
   ({ bag }) => ({ x: fold(bag.reverse().keySeq().map(codeOf)) }),
   ({ bag }, node) => ({
     x: fold(

@@ -163,7 +163,7 @@ export class MachineInstance implements ModelInstance {
   }
 
   improveEncoding(states: number): Encoding | undefined {
-    return improveEncoding(this.rows.system.layout, states)
+    return improveEncoding(this.rows.system.layout, states, (field) => this.rows.misses.readShareOf(field))
   }
 
   countValueWork(): number {

@@ -15,8 +15,13 @@ import type { Variable } from '../../../kernel/machine-adapter/internal.js'
 import type { MachineRowModel } from '../../engine/machine-rows.js'
 import type { Misses, MissTally } from '../../engine/miss-tally.js'
 
-/** Fewer calls of one function take less than a second, and fewer for each state do not decide the time of a search. */
-const CALLS_MIN = { total: 40_000, perState: 0.25 }
+/** Fewer calls take less than a second, and fewer for each state do not decide the time of a search. */
+const CALLS_MIN = {
+  ofOne: { total: 40_000, perState: 0.25 },
+  /** Such a call takes longer, and often goes on to try each member. */
+  ofOneThatLists: { total: 20_000, perState: 0.1 },
+  ofAll: { total: 100_000, perState: 1 },
+}
 /** A variable with fewer values than this cannot be the main reason for the calls. */
 const VALUES_MIN = 1_000
 
@@ -39,7 +44,7 @@ export function withSlowSearchNote(
 function slowSearchNote(
   system: MachineSystem,
   properties: readonly { readonly name: string }[],
-  { actions, predicates }: MissTally,
+  { actions, predicates, count }: MissTally,
   states: number,
 ): ModelWarning | undefined {
   const declared = (part: object | undefined) => part && declarationOf(part)?.location
@@ -53,11 +58,14 @@ function slowSearchNote(
     ...[...predicates].map(([subject, misses]) => ({ subject, misses, locate: () => locatePredicate(subject) })),
   ]
   const [culprit] = culprits.toSorted((a, b) => b.misses.count - a.misses.count)
-  if (culprit === undefined || culprit.misses.count < Math.max(CALLS_MIN.total, CALLS_MIN.perState * states))
-    return undefined
+  if (culprit === undefined) return undefined
   const read = system.layout.variables.filter(({ fields }) => fields.some((field) => culprit.misses.read.has(field)))
-  const { cause, location = culprit.locate() ?? declared(system.machine) } =
-    findListing(read, culprit) ?? explainReads(read, culprit)
+  const listing = findListing(read, culprit)
+  const areMany = (calls: number, { total, perState }: typeof CALLS_MIN.ofAll) =>
+    calls >= Math.max(total, perState * states)
+  const ownMin = listing === undefined ? CALLS_MIN.ofOne : CALLS_MIN.ofOneThatLists
+  if (!areMany(culprit.misses.count, ownMin) && !areMany(count, CALLS_MIN.ofAll)) return undefined
+  const { cause, location = culprit.locate() ?? declared(system.machine) } = listing ?? explainReads(read, culprit)
   return location && makeWarning('slow-search', `the search is slow, because ${cause}`, location)
 }
 
@@ -75,12 +83,13 @@ function findListing(read: readonly Variable[], { misses }: Culprit): Explanatio
   const [site] = sites.toSorted((a, b) => b.listings - a.listings)
   if (site === undefined || 2 * site.listings * site.variable.fields.length < misses.count) return undefined
   const { variable, plan, location, hasDoubt } = site
-  const [parts, lookup] = plan.kind === 'set' ? ['members', 'has'] : ['entries', 'get']
+  const [parts, lookup, options] =
+    plan.kind === 'set' ? ['members', 'has', 'it'] : ['entries', 'get', `${variable.name}.keys()`]
   const effect = `this line reads many ${parts} of ${variable.name} at once, so its results can seldom be reused`
   const advice = hasDoubt
     ? 'write its callback, and the functions that it calls, without assignments, loops or exceptions'
     : plan.scans
-      ? `call ${lookup}, size, some, every or a narrow filter on ${variable.name} itself, or pass it to choose`
+      ? `call ${lookup}, size, some, every or a narrow filter on ${variable.name} itself, or pass ${options} to choose without a spread`
       : `look ${parts} up with ${lookup}, or split ${variable.name} with each(keys, anyValue())`
   return { cause: `${effect}; ${advice}`, location }
 }

@@ -24,8 +24,12 @@ const COLLECTIONS_MIN = 32
 const SAMPLE_SIZE = 256
 /** The room for keys is this multiple of those that are known, because more room takes another start of the search. */
 const KEY_RESERVE = 4
+/** The same for the values of a Map, as far as narrow slots allow. */
+const VALUE_RESERVE = 2
 /** The widths of a Map's slots with one bit for each value. */
-const NARROW_WIDTHS = [3, 6, 10]
+const NARROW_WIDTHS = [3, 6, 10, 15]
+/** Another start of the search is worth its cost only for a variable that this share of the calls has read. */
+const READ_SHARE_MIN = 0.1
 /** Predicates stop being applied to absent members once that has taken this many calls in all, and for each state. */
 const SCANNED_MAX = { total: 2_000_000, perState: 400 }
 
@@ -46,8 +50,15 @@ export function spreaderFor(encoding: Encoding, listFiles: () => readonly string
 export const spreadValuesOf = ({ fields }: Variable): SpreadValue[] =>
   fields.flatMap(({ spread }) => (spread instanceof SpreadValue ? [spread] : []))
 
-/** Returns an encoding that suits the values of the layout better than its own, if there is one. */
-export function improveEncoding(layout: MachineLayout, states: number): Encoding | undefined {
+/**
+ * Returns an encoding that suits the values of the layout better than its own, if there is one. `readShareOf` returns the share of
+ * the calls so far that have read a field.
+ */
+export function improveEncoding(
+  layout: MachineLayout,
+  states: number,
+  readShareOf: (field: PackedField) => number,
+): Encoding | undefined {
   const improved: Record<string, SpreadPlan> = {}
   let wordsLeft = ROW_WORDS_MAX - layout.length
   let isImproved = false
@@ -63,7 +74,7 @@ export function improveEncoding(layout: MachineLayout, states: number): Encoding
     if (words < wanted.wordsMin) continue
     improved[name] = { ...wanted.plan, words }
     wordsLeft -= (words - held) * fields.length
-    isImproved ||= wanted.isNeeded
+    isImproved ||= wanted.isNeeded && fields.reduce((sum, field) => sum + readShareOf(field), 0) >= READ_SHARE_MIN
   }
   return isImproved ? improved : undefined
 }
@@ -92,8 +103,10 @@ function firstPlanFor(fields: readonly PackedField[]): Proposal | undefined {
   const values = new Set(collections.flatMap((each) => [...each.values()])).size
   // A value that is always read in one piece, such as a Set of one member, gains nothing.
   if (collections.every((each) => each.count() < 2)) return undefined
-  const width = kind === 'set' ? 1 : widthFor(values)
   const hasFixedKeys = collections.every((each) => each.count() === keys)
+  // A Map that needs no room for further keys gets room for further values, as its counters may still grow.
+  const reserved = hasFixedKeys ? Math.max(values, Math.min(VALUE_RESERVE * values, NARROW_WIDTHS.at(-1)! - 1)) : values
+  const width = kind === 'set' ? 1 : widthFor(reserved)
   const words = wordsFor(hasFixedKeys ? keys : KEY_RESERVE * keys, width)
   return { plan: { kind, words, width, scans: true }, wordsMin: wordsFor(keys, width), isNeeded: true }
 }

@@ -43,7 +43,7 @@ export class Selection implements Subset {
     /** Repeats on a real collection the operations that made it. */
     private readonly derive: () => AnyCollection,
     /** An edit changes the order of a small collection, in a way that only `derive` can tell. */
-    private readonly origin: 'state' | 'filter' | 'edit',
+    readonly origin: 'state' | 'filter' | 'edit',
   ) {}
 
   static of(reader: SlotReader): Selection {

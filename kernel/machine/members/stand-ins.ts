@@ -9,15 +9,18 @@ import { Collection, Map as ImmutableMap, Set as ImmutableSet, Seq } from 'immut
 import type { Callee } from '../../user-code/location.js'
 import { STAND_IN } from '../assignments.js'
 import { FIRST_CHOICE } from '../choose.js'
+import { Image } from './image.js'
 import { NO_SUCH_KEY, type Selection } from './selection.js'
 import type { AnyCollection, SlotEntry } from './slots.js'
 
 type StandIn = AnyCollection & { [STAND_IN]: Selection }
+type ImageStandIn = AnyCollection & { [IMAGE]: Image }
 type Methods = Readonly<Record<PropertyKey, (...args: unknown[]) => unknown>>
 type Visitor = (value: unknown, key: unknown, collection: unknown) => unknown
 
 const SET = ImmutableSet.prototype as Methods
 const MAP = ImmutableMap.prototype as Methods
+const IMAGE = Symbol('image')
 /** Immutable's kinds of iterator. */
 const [KEYS, VALUES] = [0, 1]
 
@@ -139,6 +142,8 @@ const SET_METHODS: object & ThisType<StandIn> = {
     return guardedBulkEdit(this, others.flatMap(membersOf), 'delete', 'subtract')
   },
   map(change: Visitor, context: unknown): unknown {
+    const image = context === undefined ? Image.of(this[STAND_IN], change, this) : undefined
+    if (image !== undefined) return Object.assign(Object.create(IMAGE_STAND_IN), { [IMAGE]: image })
     const entries = this[STAND_IN].entries()
     const mapped = entries.map(([member]) => change.call(context, member, member, this))
     return mapped.every((member, i) => member === entries[i]![0]) ? this : ImmutableSet(mapped)
@@ -218,25 +223,38 @@ const MAP_METHODS: object & ThisType<StandIn> = {
   },
 }
 
-function createPrototype(base: Methods, methods: object): object {
+const IMAGE_METHODS: object & ThisType<ImageStandIn> = {
+  isEmpty: () => false,
+  has(value: unknown): boolean {
+    return this[IMAGE].has(value)
+  },
+}
+
+/** Each object keeps what it holds under `key`. */
+function createPrototype(base: Methods, key: symbol, methods: object): object {
+  type Holder = Readonly<Record<symbol, Selection | Image>>
   const property = (value: unknown): PropertyDescriptor => ({ value, writable: true, configurable: true })
   const internal = (name: string): PropertyDescriptor => ({
-    get(this: StandIn): unknown {
-      return Reflect.get(this[STAND_IN].real(), name)
+    get(this: Holder): unknown {
+      return Reflect.get(this[key]!.real(), name)
     },
   })
   const size = {
-    get(this: StandIn): number {
-      return this[STAND_IN].size
+    get(this: Holder): number {
+      return this[key]!.size
     },
   }
   // An assignment to a name that no prototype has would reach the guards' proxy, which is slow.
-  const fields = { [STAND_IN]: undefined, __ownerID: undefined, __hash: undefined, __altered: false }
+  const fields = { [key]: undefined, __ownerID: undefined, __hash: undefined, __altered: false }
   const prototype: object = Object.create(base, { size, _map: internal('_map'), _root: internal('_root') })
-  const all = nameAsWrappers({ ...fields, ...commonMethods(base), ...methods })
+  const all = nameAsWrappers({ ...fields, ...methods })
   for (const name of Reflect.ownKeys(all)) Object.defineProperty(prototype, name, property(Reflect.get(all, name)))
   return prototype
 }
 
-const SET_STAND_IN = /* @__PURE__ */ createPrototype(SET, SET_METHODS)
-const MAP_STAND_IN = /* @__PURE__ */ createPrototype(MAP, MAP_METHODS)
+const standInPrototype = (base: Methods, methods: object): object =>
+  createPrototype(base, STAND_IN, { ...commonMethods(base), ...methods })
+
+const SET_STAND_IN = /* @__PURE__ */ standInPrototype(SET, SET_METHODS)
+const MAP_STAND_IN = /* @__PURE__ */ standInPrototype(MAP, MAP_METHODS)
+const IMAGE_STAND_IN = /* @__PURE__ */ createPrototype(SET, IMAGE, IMAGE_METHODS)
