@@ -2,7 +2,7 @@
  * Normalises iteration order. Equal Immutable Maps and Sets may iterate in different orders, and equal messages may
  * list their fields in different orders. Interning keeps the first one seen, which must not affect a run.
  */
-import { type Collection, hash, isList, isMap, isRecord, isSet, type List, Map, Set } from 'immutable'
+import { type Collection, hash, isList, isMap, isRecord, isSet, List, Map, Set } from 'immutable'
 import { compareJson, toJson } from '../base/json.js'
 import { mapFields } from './digest.js'
 
@@ -18,6 +18,8 @@ export function normaliseValue(
 ): unknown {
   if (value === null || typeof value !== 'object') return value
   if (isRecord(value)) return mapFields(value.asImmutable(), normalisePart)
+  // A List without a size of its own stands in for one during a single call of a machine (see `kernel/machine/members/`).
+  if (isList(value) && !Object.hasOwn(value, 'size')) return List(value.toArray().map(normalisePart))
   // The caller may have left the List mutable.
   if (isList(value)) return normaliseList(value.asImmutable(), normalisePart)
   if (isSet(value) && isOrderedByHash(value)) return normaliseElements(value.asImmutable(), normalisePart)

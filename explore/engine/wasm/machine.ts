@@ -10,7 +10,7 @@ import { isWatching, judgeKeyStep, judgeStep, setEvent } from './steps'
 import { threadBase } from './thread-local'
 import { evaluateTree, evaluateTreeOnKey } from './trees'
 
-/** Write record: word offset, mask of the bits to keep, bits to set. */
+/** Write record: word offset, mask of the bits to keep, bits to set. For a positive mask, see `MOVE` in `kernel/machine/outcomes.ts`. */
 const WRITE: usize = 12
 
 /** Marks the event of a transition that leaves the constraint. It is judged, but its state is not stored. */
@@ -83,7 +83,9 @@ function emitOutcome(action: u32, outcome: usize): u32 {
     const end = branch + 4 + <usize>load<u32>(branch) * WRITE
     for (let write = branch + 4; write < end; write += WRITE) {
       const word = child + load<usize>(write)
-      store<u32>(word, (load<u32>(word) & load<u32>(write, 4)) | load<u32>(write, 8))
+      const keep = load<u32>(write, 4)
+      if (<i32>keep > 0) store<u32>(word, load<u32>(row + (load<usize>(write, 8) << 2)))
+      else store<u32>(word, (load<u32>(word) & keep) | load<u32>(write, 8))
     }
     branch = end
     const isExit = constraint !== NO_NUMBER && evaluateTree(constraint, child) <= DISABLED

@@ -1,6 +1,6 @@
 /** Names the line of a machine that keeps its search from reusing results, and says what to write instead. */
 
-import { isList, isMap, isRecord, isSet } from 'immutable'
+import { isMap, isRecord, isSet } from 'immutable'
 import {
   type DiagnosticReport,
   declarationOf,
@@ -10,7 +10,7 @@ import {
   type SourceLocation,
 } from '../../../kernel/guards/index.js'
 import type { MachineSystem } from '../../../kernel/machine/index.js'
-import { spreadValuesOf } from '../../../kernel/machine/members/index.js'
+import { spreadListsOf, spreadValuesOf } from '../../../kernel/machine/members/index.js'
 import type { Variable } from '../../../kernel/machine-adapter/internal.js'
 import type { MachineRowModel } from '../../engine/machine-rows.js'
 import type { Misses, MissTally } from '../../engine/miss-tally.js'
@@ -76,13 +76,18 @@ interface Explanation {
 
 function findListing(read: readonly Variable[], { misses }: Culprit): Explanation | undefined {
   const sites = read.flatMap((variable) =>
-    spreadValuesOf(variable).flatMap(({ listings: { commonest }, plan }) =>
+    [...spreadValuesOf(variable), ...spreadListsOf(variable)].flatMap(({ listings: { commonest }, plan }) =>
       commonest ? [{ ...commonest, variable, plan }] : [],
     ),
   )
   const [site] = sites.toSorted((a, b) => b.listings - a.listings)
   if (site === undefined || 2 * site.listings * site.variable.fields.length < misses.count) return undefined
   const { variable, plan, location, hasDoubt } = site
+  if (plan.kind === 'list') {
+    const effect = `this line reads all elements of ${variable.name}, so its results can seldom be reused`
+    const advice = 'use only size, get, first, last, push, shift, pop and slice, and check an element when it is at one end'
+    return { cause: `${effect}; ${advice}`, location }
+  }
   const [parts, lookup, options] =
     plan.kind === 'set' ? ['members', 'has', 'it'] : ['entries', 'get', `${variable.name}.keys()`]
   const effect = `this line reads many ${parts} of ${variable.name} at once, so its results can seldom be reused`
@@ -95,6 +100,11 @@ function findListing(read: readonly Variable[], { misses }: Culprit): Explanatio
 }
 
 function explainReads(read: readonly Variable[], { subject }: Culprit): Explanation {
+  const nested = read.find((variable) => spreadValuesOf(variable).some(({ slots }) => slots.values.size >= VALUES_MIN))
+  if (nested?.kind === 'any-value')
+    return {
+      cause: `${subject} reads whole values of the Map ${nested.name}, which are so many that its results can seldom be reused; declare ${nested.name} as each(keys, anyValue())`,
+    }
   const fields = read.flatMap((variable) => variable.fields.map((field) => ({ variable, field })))
   const [largest] = fields.toSorted((a, b) => b.field.known() - a.field.known())
   const names = read.map(({ name }) => name).join(', ')
@@ -108,8 +118,6 @@ function explainReads(read: readonly Variable[], { subject }: Culprit): Explanat
 }
 
 function adviceFor(value: unknown): string {
-  if (isList(value))
-    return 'keep one List for each process or link with each(keys, anyValue()), or a Set if the order does not matter'
   if (isRecord(value)) return 'make each of its fields a variable'
   if (isSet(value) || isMap(value)) return 'split it with each(keys, anyValue()), or leave fields out of its members'
   return 'bound it more tightly, or keep its independent parts in variables of their own'

@@ -1,2 +1,2 @@
-/** Sets and Maps in `anyValue`, spread over their members for exhaustive search. */
-export { type Encoding, improveEncoding, spreaderFor, spreadValuesOf } from './encoding.js'
+/** Sets, Maps and Lists in `anyValue`, spread over their members for exhaustive search. */
+export { type Encoding, improveEncoding, spreaderFor, spreadListsOf, spreadValuesOf } from './encoding.js'

@@ -3,11 +3,11 @@
  * An empty collection, and any value that does not fit, is stored whole in the field, and leaves those words empty.
  */
 import { callUnguarded } from '../../user-code/scope.js'
-import { packedField } from '../fields.js'
 import { type FieldSpread, type PackedField, type ReadRecorder, SPREAD, type Write } from '../packed-field.js'
 import { Selection } from './selection.js'
 import { SlotReader } from './slot-reader.js'
 import { ALL_BITS } from './slots.js'
+import { spreadFieldOf } from './spread-field.js'
 import { type SpreadContext, type SpreadPlan, SpreadWords } from './spread-words.js'
 import { selectionOf, standInFor } from './stand-ins.js'
 
@@ -22,16 +22,7 @@ export class SpreadValue extends SpreadWords implements FieldSpread {
     context: SpreadContext,
   ) {
     super(plan, firstWord, context)
-    const wholeValues = new Map<number, unknown>()
-    // Equal parts of the field's values are identical, however each value is stored.
-    const share = (code: number): unknown => callUnguarded(() => this.slots.values.parts.keep(whole.valueOf(code - 1)))
-    this.field = packedField({
-      ...whole,
-      codeOf: (value, location) => whole.codeOf(value, location) + 1,
-      valueOf: (code) => (code === SPREAD ? null : wholeValues.getOrInsertComputed(code, share)),
-      known: () => whole.known() + 1,
-      spread: this,
-    })
+    this.field = spreadFieldOf(whole, this, this.slots.values.parts)
   }
 
   get wordCount(): number {

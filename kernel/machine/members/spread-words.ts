@@ -3,6 +3,7 @@ import { callUnguarded } from '../../user-code/scope.js'
 import { packedField, WIDE } from '../fields.js'
 import type { Branching, PackedField } from '../packed-field.js'
 import type { WordProjection } from '../projection.js'
+import { DecodedValues } from './decoded-values.js'
 import type { KeyOrder } from './key-table.js'
 import { Listings } from './listings.js'
 import { ALL_BITS, type AnyCollection, type Bits, type SlotPlan, Slots } from './slots.js'
@@ -19,9 +20,6 @@ export interface SpreadContext {
   parameterCountOf(text: string): number | undefined
 }
 
-/** Decoded values stay identical for at least this many further ones. A step property may compare two of them with `===`. */
-const DECODED_MAX = 2048
-
 export class SpreadWords {
   readonly slots: Slots
   readonly listings = new Listings()
@@ -30,7 +28,7 @@ export class SpreadWords {
   readonly #fields = new Map<string | number, PackedField>()
   readonly #branchings = new Map<string, Branching>()
   #novelty: { readonly universe: Bits; readonly field: PackedField } | undefined
-  #decoded = [new Map<string, AnyCollection>(), new Map<string, AnyCollection>()] as const
+  readonly #decoded = new DecodedValues()
 
   constructor(
     readonly plan: SpreadPlan,
@@ -53,11 +51,8 @@ export class SpreadWords {
   /** Returns the value in its normal form. */
   decode(bits: Bits): AnyCollection {
     const { slots } = this
-    const key = bits.join()
-    if (this.#decoded[0].size >= DECODED_MAX) this.#decoded = [new Map(), this.#decoded[0]]
-    const [recent, older] = this.#decoded
     const build = (): AnyCollection => slots.collect(slots.entriesAt(slots.sort(slots.positionsIn(bits), 'content')))
-    return callUnguarded(() => recent.getOrInsertComputed(key, () => older.get(key) ?? build()))
+    return this.#decoded.of(bits, build)
   }
 
   parameterCountOf(predicate: unknown): number | undefined {

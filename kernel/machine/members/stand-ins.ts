@@ -10,12 +10,12 @@ import type { Callee } from '../../user-code/location.js'
 import { STAND_IN } from '../assignments.js'
 import { FIRST_CHOICE } from '../choose.js'
 import { Image } from './image.js'
-import { NO_SUCH_KEY, type Selection } from './selection.js'
+import { NO_SUCH_KEY, Selection } from './selection.js'
 import type { AnyCollection, SlotEntry } from './slots.js'
+import { createPrototype, type Methods, nameAsWrappers } from './stand-in-prototype.js'
 
 type StandIn = AnyCollection & { [STAND_IN]: Selection }
 type ImageStandIn = AnyCollection & { [IMAGE]: Image }
-type Methods = Readonly<Record<PropertyKey, (...args: unknown[]) => unknown>>
 type Visitor = (value: unknown, key: unknown, collection: unknown) => unknown
 
 const SET = ImmutableSet.prototype as Methods
@@ -30,7 +30,10 @@ export function standInFor(selection: Selection): AnyCollection {
   return standIn
 }
 
-export const selectionOf = (value: unknown): Selection | undefined => (value as StandIn | null | undefined)?.[STAND_IN]
+export function selectionOf(value: unknown): Selection | undefined {
+  const contents = (value as StandIn | null | undefined)?.[STAND_IN]
+  return contents instanceof Selection ? contents : undefined
+}
 
 const isOfSet = ({ reader }: Selection): boolean => reader.slots.plan.kind === 'set'
 
@@ -50,13 +53,6 @@ function iteratorOver(entries: readonly SlotEntry[], type: number, isReversed = 
   return (Seq.Indexed(items) as unknown as Methods).__iterator!(VALUES, isReversed) as Iterator<unknown>
 }
 
-/** The guards find the line of a slip by skipping the frames with such names, as they do those of Immutable. */
-function nameAsWrappers<T extends object>(methods: T): T {
-  for (const method of Object.values(methods))
-    if (typeof method === 'function') Object.defineProperty(method, 'name', { value: 'guardedStandInMethod' })
-  return methods
-}
-
 /** `base` is looked at in each call, because the guards hook its methods later. */
 function commonMethods(base: Methods): object & ThisType<StandIn> {
   return {
@@ -71,7 +67,6 @@ function commonMethods(base: Methods): object & ThisType<StandIn> {
     __iterator(type: number, isReversed?: boolean): Iterator<unknown> {
       return iteratorOver(this[STAND_IN].entries(), type, isReversed)
     },
-    isEmpty: () => false,
     has(key: unknown): unknown {
       const found = this[STAND_IN].get(key)
       return found === undefined ? this[STAND_IN].real().has(key) : found.value !== NO_SUCH_KEY
@@ -224,32 +219,9 @@ const MAP_METHODS: object & ThisType<StandIn> = {
 }
 
 const IMAGE_METHODS: object & ThisType<ImageStandIn> = {
-  isEmpty: () => false,
   has(value: unknown): boolean {
     return this[IMAGE].has(value)
   },
-}
-
-/** Each object keeps what it holds under `key`. */
-function createPrototype(base: Methods, key: symbol, methods: object): object {
-  type Holder = Readonly<Record<symbol, Selection | Image>>
-  const property = (value: unknown): PropertyDescriptor => ({ value, writable: true, configurable: true })
-  const internal = (name: string): PropertyDescriptor => ({
-    get(this: Holder): unknown {
-      return Reflect.get(this[key]!.real(), name)
-    },
-  })
-  const size = {
-    get(this: Holder): number {
-      return this[key]!.size
-    },
-  }
-  // An assignment to a name that no prototype has would reach the guards' proxy, which is slow.
-  const fields = { [key]: undefined, __ownerID: undefined, __hash: undefined, __altered: false }
-  const prototype: object = Object.create(base, { size, _map: internal('_map'), _root: internal('_root') })
-  const all = nameAsWrappers({ ...fields, ...methods })
-  for (const name of Reflect.ownKeys(all)) Object.defineProperty(prototype, name, property(Reflect.get(all, name)))
-  return prototype
 }
 
 const standInPrototype = (base: Methods, methods: object): object =>
