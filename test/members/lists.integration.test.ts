@@ -38,11 +38,18 @@ const STEPS: Readonly<{ [name: string]: Step }> = {
   pop: ({ queue }) => ({ queue: queue.pop(), x: queue.last(null) }),
   rotate: ({ queue }, job) => ({ queue: queue.push(queue.first(job), job).rest() }),
   slice: ({ queue }, job) => ({
-    queue: queue.push(job, Job()).slice(choose('begin', [-9, -2, 0, 1, 4]), choose('end', [undefined, -3, -1, 0, 2, 9])),
+    queue: queue
+      .push(job, Job())
+      .slice(choose('begin', [-9, -2, 0, 1, 4]), choose('end', [undefined, -3, -1, 0, 2, 9])),
   }),
   'take and skip': ({ queue }, job) => ({ queue: queue.skip(2).push(job).takeLast(3).butLast(), x: queue.take(1) }),
   get: ({ queue }) => ({ x: queue.shift().get(choose('index', [-9, -2, 0, 1, 1.5, 9]), null) }),
-  'edit inside': ({ queue }, job) => ({ queue: queue.set(1, job).set(0, job).delete(choose('index', [0, 1, 2])) }),
+  'edit inside': ({ queue }, job) => ({
+    queue: queue
+      .set(1, job)
+      .set(0, job)
+      .delete(choose('index', [0, 1, 2])),
+  }),
   'other methods': ({ queue }, job) => ({ queue: queue.shift().unshift(job).concat(queue.take(1)).reverse() }),
   identity: ({ queue }, job) => ({
     x: List([queue.push(), queue.slice(-9), queue.set(0, queue.first(job)), queue.shift().push(job)]).map(
@@ -53,7 +60,10 @@ const STEPS: Readonly<{ [name: string]: Step }> = {
     x: Set([List([queue.shift()])]),
     queue: Set.isSet(x) ? (x.first() as List<Queue>).first() : queue,
   }),
-  'move between variables': ({ queue, links }, { by }) => ({ queue: links.get(by), links: links.set(by, queue.rest()) }),
+  'move between variables': ({ queue, links }, { by }) => ({
+    queue: links.get(by),
+    links: links.set(by, queue.rest()),
+  }),
   'read what was written': ({ links }, job) => {
     const once = links.set(job.by, links.get(job.by).push(job, job).shift())
     const twice = once.set(job.by, once.get(job.by).push(job))

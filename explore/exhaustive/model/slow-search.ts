@@ -85,7 +85,8 @@ function findListing(read: readonly Variable[], { misses }: Culprit): Explanatio
   const { variable, plan, location, hasDoubt } = site
   if (plan.kind === 'list') {
     const effect = `this line reads all elements of ${variable.name}, so its results can seldom be reused`
-    const advice = 'use only size, get, first, last, push, shift, pop and slice, and check an element when it is at one end'
+    const advice =
+      'use only size, get, first, last, push, shift, pop and slice, and check an element when it is at one end'
     return { cause: `${effect}; ${advice}`, location }
   }
   const [parts, lookup, options] =

@@ -116,7 +116,8 @@ function firstPlanFor(fields: readonly PackedField[]): Proposal | undefined {
   const field = fields.reduce((most, next) => (next.known() > most.known() ? next : most))
   const count = Math.min(SAMPLE_SIZE, field.known())
   const sample = Array.from({ length: count }, (_, i) => field.valueOf(field.known() - 1 - i))
-  if (field.known() >= LISTS_MIN && sample.every(isList)) return listPlanFor(Math.max(...sample.map(({ size }) => size)))
+  if (field.known() >= LISTS_MIN && sample.every(isList))
+    return listPlanFor(Math.max(...sample.map(({ size }) => size)))
   const kind = isSet(sample.find((value) => isSet(value) || isMap(value))) ? 'set' : 'map'
   const collections = sample.filter((value) => (kind === 'set' ? isSet(value) : isMap(value))) as AnyCollection[]
   if (collections.length < COLLECTIONS_MIN) return undefined

@@ -138,7 +138,8 @@ export class SpreadList implements FieldSpread {
       this.longestUnfit = Math.max(this.longestUnfit, size)
       return undefined
     }
-    const isValid = (element: unknown): boolean => findFlaw(element, '', false, this.#elements.parts.isKept) === undefined
+    const isValid = (element: unknown): boolean =>
+      findFlaw(element, '', false, this.#elements.parts.isKept) === undefined
     return callUnguarded(() => (elements.every(isValid) ? elements.map((each) => this.#codeOf(each)) : undefined))
   }
 
