@@ -12,7 +12,7 @@ import { speculate } from './speculation.js'
 const isPlain = (value: unknown): boolean =>
   typeof value === 'string' || typeof value === 'boolean' || (Number.isFinite(value) && !Object.is(value, -0))
 
-export class Image {
+export class SetImage {
   #real: AnyCollection | undefined
 
   private constructor(
@@ -27,7 +27,7 @@ export class Image {
    * Applies a pure function to every known member, present or not. Returns `undefined` unless all values are plain and differ from
    * their members: Immutable returns the Set itself if no member changes.
    */
-  static of(source: Selection, change: unknown, collection: object): Image | undefined {
+  static of(source: Selection, change: unknown, collection: object): SetImage | undefined {
     const { reader, masks, origin } = source
     const { slots, spread } = reader
     if (origin === 'edit' || spread.parameterCountOf(change) === undefined) return undefined
@@ -44,7 +44,7 @@ export class Image {
         const preimage = preimages.getOrInsertComputed(value, () => slots.none())
         slots.put(preimage, position)
       }
-      return new Image(source, values, preimages)
+      return new SetImage(source, values, preimages)
     })
   }
 

@@ -9,13 +9,13 @@ import { Collection, Map as ImmutableMap, Set as ImmutableSet, Seq } from 'immut
 import type { Callee } from '../../user-code/location.js'
 import { STAND_IN } from '../assignments.js'
 import { FIRST_CHOICE } from '../choose.js'
-import { Image } from './image.js'
+import { SetImage } from './image.js'
 import { NO_SUCH_KEY, Selection } from './selection.js'
 import type { AnyCollection, SlotEntry } from './slots.js'
 import { createPrototype, type Methods, nameAsWrappers } from './stand-in-prototype.js'
 
 type StandIn = AnyCollection & { [STAND_IN]: Selection }
-type ImageStandIn = AnyCollection & { [IMAGE]: Image }
+type ImageStandIn = AnyCollection & { [IMAGE]: SetImage }
 type Visitor = (value: unknown, key: unknown, collection: unknown) => unknown
 
 const SET = ImmutableSet.prototype as Methods
@@ -137,7 +137,7 @@ const SET_METHODS: object & ThisType<StandIn> = {
     return guardedBulkEdit(this, others.flatMap(membersOf), 'delete', 'subtract')
   },
   map(change: Visitor, context: unknown): unknown {
-    const image = context === undefined ? Image.of(this[STAND_IN], change, this) : undefined
+    const image = context === undefined ? SetImage.of(this[STAND_IN], change, this) : undefined
     if (image !== undefined) return Object.assign(Object.create(IMAGE_STAND_IN), { [IMAGE]: image })
     const entries = this[STAND_IN].entries()
     const mapped = entries.map(([member]) => change.call(context, member, member, this))
