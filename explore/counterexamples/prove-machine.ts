@@ -21,6 +21,8 @@ const WARM_UP = { work: 50_000, part: 1 / 12 }
 const GROWTH_PART = 3 / 4
 /** The most work of one search, for each state of its limit. A limit below the default counts as that. */
 const WORK_PER_STATE = 4
+/** An outcome of a wide action takes a call, and mostly stores a new value. */
+const OUTCOME_WORK = 2 * PROOF_CALL_WORK
 
 /** `length` counts the steps of the adapter, which may need one to choose the initial state. */
 export function searchMachine(
@@ -36,7 +38,8 @@ export function searchMachine(
   const search = searchOf(protocol, [property], {
     system: { config: configName ?? config },
     limits: { depth, states },
-    wideWorkMax: states,
+    // One action may have more outcomes than the whole budget pays for, and no poll comes between them.
+    wideWorkMax: Math.min(states, Math.floor(workMax / OUTCOME_WORK)),
     searchWorkers,
   })
   let work = 0
@@ -54,6 +57,7 @@ export function searchMachine(
   }
   try {
     const report = search.run(findObstacle)
+    if (report.isTooWide) work = workMax
     const isCovered = coveredSteps(report) >= depth - 1
     // A step from the last level is one too many.
     if ((report.findings[0]!.length ?? Infinity) > depth) return { isShortest: isCovered, states: report.distinct }
