@@ -63,3 +63,14 @@ test('the calls of a machine are paid for, and end its search', () => {
   expect(proof.states).toBeLessThan(1_000)
   expect(budget.isSpent('search')).toBe(true)
 })
+
+test('an action with more outcomes than the budget pays for is not listed, and spends that budget', () => {
+  const searchWith = (outcomes: number) => {
+    const { property, system } = counters([0], outcomes, 1)
+    const budget = new ShrinkBudget({ ...SHRINK_SHARES, search: 10_000 })
+    const { run, states } = searchAll({ system, length: 1 }, property, { states: 200_000, budget })
+    return [run?.length, states > 1, budget.isSpent('search')]
+  }
+  expect(searchWith(2_000)).toEqual([undefined, false, true])
+  expect(searchWith(70)).toEqual([1, true, false])
+})
