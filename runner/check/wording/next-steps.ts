@@ -95,14 +95,14 @@ const provedBoundOf = (outcome: TargetOutcome) =>
 export const searchHints = (outcome: TargetOutcome): string[] =>
   [boundHint(outcome), obsoleteHint(outcome)].filter((hint) => hint !== undefined)
 
+/** Names what grows. A bound is advised only if the check has made a proof with it. */
 function boundHint(outcome: TargetOutcome): string | undefined {
   const growth = unboundedGrowthOf(outcome)
   if (growth === undefined || unprovedPasses(outcome).length === 0) return undefined
   const part = growth.part.replace(/^variable /, 'values of ')
   const finding = `The search ended at ${withCommas(growth.to)} ${part}, and found ever more.`
-  if (!modelKind(outcome.target.protocol).hasFaults) return `${finding} For a proof, bound them with a \`constraint\`.`
-  if (!hasEndlessTimeouts(outcome)) return `${finding} For a proof, bound them in the model.`
-  const bound = provedBoundOf(outcome)?.budgets.timeout ?? 'n'
+  const bound = hasEndlessTimeouts(outcome) ? provedBoundOf(outcome)?.budgets.timeout : undefined
+  if (bound === undefined) return finding
   return `${finding} For a proof, bound the timeouts: declare \`bounds: { timeout: ${bound} }\` in the protocol.`
 }
 

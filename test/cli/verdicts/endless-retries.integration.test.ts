@@ -40,7 +40,9 @@ test.each([
   const { text, code } = await check(beacon(retry, 'nodes.receiver[0].hasHeard !== null'))
   expect(code).toBe(0)
   expect(Number(text.match(/all states within ([\d,]+) steps/)![1]!.replace(',', ''))).toBeLessThan(6_000)
-  expect(text).toMatch(new RegExp(`The search ended at [\\d,]+ ${part}.* declare \`bounds: \\{ timeout: `))
+  expect(text).toMatch(new RegExp(`The search ended at [\\d,]+ ${part}, and found ever more`))
+  const proved = text.match(/--bounds timeout=(\d+)/)?.[1]
+  expect(text.match(/declare `bounds: \{ timeout: (\w+)/)?.[1]).toBe(proved)
   expect(text).not.toContain('all states: npx')
 })
 
