@@ -43,8 +43,8 @@ export async function withReachedSites(
 ): Promise<JobAnswer> {
   const copy = await instrumentedModel(await loadReference(reference), 'branches')
   if (copy === undefined) return run()
-  const { protocol, probes } = copy
-  const recorder = recorders.get(protocol) ?? { code: codeRecorderOf(protocol, probes), files: filesOf(probes) }
+  const { protocol, probes, loaded } = copy
+  const recorder = recorders.get(protocol) ?? { code: codeRecorderOf(protocol, probes, loaded), files: filesOf(probes) }
   recorders.set(protocol, recorder)
   let sites: number[] | null
   let answer: JobAnswer

@@ -13,6 +13,7 @@ import {
   type Repeat,
 } from '../../../kernel/machine-adapter/internal.js'
 import { calleeNameOf, closest, keyName, type SyntaxNode } from '../../../kernel/user-code/source/index.js'
+import type { Site } from './instrument.js'
 import type { CodeRecorder, ProbeListener, Probes } from './probes.js'
 
 type Variable = MachineSystem['layout']['variables'][number]
@@ -40,6 +41,10 @@ function isJudgingCode(node: SyntaxNode): boolean {
   return isOption && ['constraint', 'symmetric'].includes(keyName(node) ?? '')
 }
 
+/** Whether a site is in a function that the top level of its file passes to a call, as in `NODES.map((node) => …)`. */
+const isInTopLevelCallback = ({ owner, node }: Site): boolean =>
+  owner === undefined ? node.role === 'CallExpression.arguments' : isInTopLevelCallback(owner)
+
 /** The copy in one configuration. */
 interface CopiedSystem {
   /** By label. */
@@ -62,12 +67,15 @@ export class ReachedActions implements CodeRecorder, ActionListener {
     readonly probes: Probes,
     /** Where the values that the copy computes get their ids. Those of the search are `shared` only to resume an old checkpoint. */
     private readonly tables: 'own' | 'shared' = 'own',
+    /** The sites that ran while the model was loaded. */
+    loaded: ReadonlySet<number> = new Set(),
   ) {
     this.model = copy.name
     this.#isReached = new Uint8Array(probes.sites.length)
-    this.#unreached = new Set(
-      probes.sites.keys().filter((id) => !isJudgingCode(closest(probes.sites[id]!.node, isJudgingCode))),
-    )
+    // Such a callback has run in every model that imports its file, so no report depends on whether an action reaches it too.
+    const isAwaited = (site: Site, id: number): boolean =>
+      !isJudgingCode(closest(site.node, isJudgingCode)) && !(loaded.has(id) && isInTopLevelCallback(site))
+    this.#unreached = new Set(probes.sites.flatMap((site, id) => (isAwaited(site, id) ? id : [])))
   }
 
   start(): void {
