@@ -23,7 +23,7 @@ import { atEntry } from './definition-errors.js'
 import { type DrawEnd, type DrawnCall, DrawTrees } from './draw-trees.js'
 import { type AnswerWithReads, type GuardedCalls, impurityError, isPurityCheckDue } from './guarded-calls.js'
 import type { AnyMachine } from './machine.js'
-import { type ActionOutcomes, applyWrites, OUTCOMES_MAX } from './outcomes.js'
+import { type ActionOutcomes, applyWrites, NO_OUTCOME, OUTCOMES_MAX } from './outcomes.js'
 import type { Branching, MachineState } from './packed-field.js'
 import {
   type CountedPick,
@@ -55,6 +55,9 @@ export const failedChoices = new WeakMap<
   object,
   { readonly action: string; readonly choices: readonly StoredChoice[] }
 >()
+
+/** The leaf of an action without an outcome. */
+export const DISABLED = /* @__PURE__ */ leafOf(NO_OUTCOME)
 
 /** A step asks for a wide list several times, and the shrinker returns to the same few states, so this many lists are kept. */
 const WIDE_LISTS_MAX = 12
@@ -120,9 +123,14 @@ export class ActionResults {
     return { answer, read: [...read], isDrawn: isDrawn || branching !== undefined }
   }
 
-  isKnownListed(action: number, state: MachineState): boolean {
+  /** The leaf of an action that is known to be listed, and otherwise `UNANSWERED`. */
+  listedLeaf(action: number, state: MachineState): number {
     this.#followListener()
-    return this.#listed.find(action, state) !== UNANSWERED
+    return this.#listed.find(action, state)
+  }
+
+  isKnownListed(action: number, state: MachineState): boolean {
+    return this.listedLeaf(action, state) !== UNANSWERED
   }
 
   /** Calls the action for the outcome that `pick` selects. Returns `undefined` if the action is listed. */

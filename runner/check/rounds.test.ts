@@ -3,7 +3,7 @@ import { largestPlan } from './group-plans.js'
 import { turnsOf } from './guided/plan.js'
 import { GuidedProgress } from './guided/progress.js'
 import { type Round, RoundSchedule } from './rounds.js'
-import { withRunsByWork } from './run-work.js'
+import { withRunsByWork, withWorkBySize } from './run-work.js'
 
 const planOf = (flags = {}) => largestPlan({ seed: 1, workers: 1, database: false, ...flags }, [], false)
 const limitsOf = ({ runs, searchStates, guided }: Round) => [runs, searchStates, guided!.steps]
@@ -48,6 +48,17 @@ test('long runs count as several, only in a small share and down to its minimum'
   const runsAt = (length: number, runsMin?: number) =>
     withRunsByWork({ ...planOf(), runs: 4_000, runsMin }, { runs: 100, steps: 100 * length }).runs
   expect([runsAt(10, 500), runsAt(60, 500), runsAt(1_000, 500), runsAt(1_000)]).toEqual([4_000, 2_000, 500, 4_000])
+})
+
+test('large states lower the runs and the guided steps, unless a flag gave them', () => {
+  const limitsAt = (elementsPerRun: number, flags = {}) => {
+    const { runs, guided } = withWorkBySize(planOf(flags), { runs: 100, largeElements: 100 * elementsPerRun })
+    return [runs, guided?.steps]
+  }
+  expect(limitsAt(3_200)).toEqual([10_000, 300_000])
+  expect(limitsAt(12_800)).toEqual([2_500, 75_000])
+  expect(limitsAt(3_200 * 1_024)).toEqual([100, 293])
+  expect(limitsAt(12_800, { runs: 10_000, guided: 50_000 })).toEqual([10_000, 50_000])
 })
 
 test('every strategy has an early turn, unless a flag gives the steps or the strategy', () => {

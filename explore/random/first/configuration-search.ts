@@ -9,6 +9,7 @@ import { stepsOfWideWork } from '../../../kernel/base/index.js'
 import { isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, type State, System, type SystemOptions } from '../../../kernel/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
+import { ELEMENTS_PER_STEP, LargeValues } from '../../judging/coverage/large-values.js'
 import { Judge } from '../../judging/judge.js'
 import { provedStalls } from '../../liveness/progress/index.js'
 import { type RandomSource, rolloutScheduler } from '../../walks/schedulers/index.js'
@@ -85,6 +86,8 @@ export class ConfigurationSearch {
   readonly #corpus: Corpus
   readonly #classifier: Situations
   readonly #situationByReaction = new Map<number, number>()
+  /** Only for a machine, whose values are interned in tables that all of its systems share. */
+  readonly #largeValues: LargeValues | undefined
   readonly #initial: SavedState
   /** The path of the current rollout, including the step that is being computed. */
   #path: Path
@@ -100,6 +103,7 @@ export class ConfigurationSearch {
   ) {
     this.system = new System(configuration.protocol, { ...configuration.options, checkPurity: false })
     this.judge = new Judge(this.system)
+    this.#largeValues = this.system.native && new LargeValues(this.system)
     this.#open = configuration.properties
     this.#monitor = new Monitor(this.#open)
     this.#classifier = new Situations(this.system)
@@ -111,7 +115,8 @@ export class ConfigurationSearch {
 
   get work(): number {
     const { handlerCalls, wideWork } = this.system.reactions
-    const { sizeWork } = this.system.locals.parts
+    const largeSteps = Math.floor((this.#largeValues?.elements ?? 0) / ELEMENTS_PER_STEP)
+    const sizeWork = this.system.locals.parts.sizeWork + CALL_WORK * largeSteps
     return this.#steps + this.#backlogWork + CALL_WORK * handlerCalls + stepsOfWideWork(wideWork) + sizeWork
   }
 
@@ -243,6 +248,7 @@ export class ConfigurationSearch {
 
   #classify(reaction: number): void {
     if (this.#situationByReaction.has(reaction)) return
+    this.#largeValues?.addReaction(reaction)
     const situation = this.#classifier.of(this.system.reactions.reaction(reaction))
     this.#situationByReaction.set(reaction, situation)
     this.situations.add(situation)

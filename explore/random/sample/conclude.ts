@@ -15,6 +15,8 @@ export class PropertyFindings {
   activity: Activity | undefined
   runs = 0
   steps = 0
+  /** @internal */
+  largeElements = 0
   handlerCalls = 0
   lookups = 0
 
@@ -26,6 +28,7 @@ export class PropertyFindings {
   add(batch: BatchResult): void {
     this.runs += batch.runs
     this.steps += batch.steps
+    this.largeElements += batch.largeElements ?? 0
     this.handlerCalls += batch.handlerCalls
     this.lookups += batch.lookups
     this.coverage.add(batch.coverage)
