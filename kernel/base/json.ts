@@ -22,10 +22,10 @@ export function toJson(value: unknown): Json {
   if (value === null || typeof value !== 'object') return value as Json
   if (isRecord(value)) return objectOf((value as Record<object>).toSeq().entries())
   if (isList(value)) return (value as List<unknown>).toArray().map(toJson)
-  if (isSet(value)) return { $set: sortedBy((value as ImmutableSet<unknown>).toArray().map(toJson), sortKeyOf) }
+  if (isSet(value)) return { $set: inJsonOrder((value as ImmutableSet<unknown>).toArray().map(toJson), jsonSortKey) }
   if (isMap(value)) {
     const entries = (value as ImmutableMap<unknown, unknown>).toArray().map(([k, v]): Json => [toJson(k), toJson(v)])
-    return { $map: sortedBy(entries, sortKeyOf) }
+    return { $map: inJsonOrder(entries, jsonSortKey) }
   }
   if (Array.isArray(value)) return value.map(toJson)
   return objectOf(Object.entries(value).filter(([, field]) => field !== undefined))
@@ -47,12 +47,12 @@ export function canonicalText(json: Json): string {
 }
 
 /** A total order on JSON that depends only on content: numbers numerically, and the rest by canonical text. */
-export const compareJson = (a: Json, b: Json): number => compareSortKeys(sortKeyOf(a), sortKeyOf(b))
+export const compareJson = (a: Json, b: Json): number => compareSortKeys(jsonSortKey(a), jsonSortKey(b))
 
 /** What `compareJson` compares. */
 export type SortKey = number | string
 
-export const sortKeyOf = (json: Json): SortKey => (typeof json === 'number' ? json : canonicalText(json))
+export const jsonSortKey = (json: Json): SortKey => (typeof json === 'number' ? json : canonicalText(json))
 
 function compareSortKeys(a: SortKey, b: SortKey): number {
   if (typeof a === 'number' && typeof b === 'number') return a - b
@@ -62,7 +62,7 @@ function compareSortKeys(a: SortKey, b: SortKey): number {
 }
 
 /** Sorts in the order of `compareJson`, but computes the key of each item only once. */
-export function sortedBy<T>(items: T[], keyOf: (item: T) => SortKey): T[] {
+export function inJsonOrder<T>(items: T[], keyOf: (item: T) => SortKey): T[] {
   if (items.length < 2) return items
   const keyed = items.map((item) => ({ item, key: keyOf(item) }))
   return keyed.sort((a, b) => compareSortKeys(a.key, b.key)).map(({ item }) => item)

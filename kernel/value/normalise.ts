@@ -3,7 +3,7 @@
  * list their fields in different orders. Interning keeps the first one seen, which must not affect a run.
  */
 import { type Collection, hash, isList, isMap, isRecord, isSet, List, Map, Set } from 'immutable'
-import { type SortKey, sortedBy, sortKeyOf, toJson } from '../base/json.js'
+import { inJsonOrder, jsonSortKey, type SortKey, toJson } from '../base/json.js'
 import { mapFields } from './digest.js'
 
 /**
@@ -24,12 +24,12 @@ export function normaliseValue(
   if (isList(value)) return normaliseList(value.asImmutable(), normalisePart)
   if (isSet(value) && isOrderedByHash(value)) return normaliseElements(value.asImmutable(), normalisePart)
   if (isMap(value) && isOrderedByHash(value)) return normaliseEntries(value.asImmutable(), normalisePart)
-  if (isSet(value)) return Set(sortedBy((value as Set<unknown>).toArray().map(normalisePart), contentKeyOf))
+  if (isSet(value)) return Set(inJsonOrder((value as Set<unknown>).toArray().map(normalisePart), contentKeyOf))
   if (isMap(value)) {
     const entries = (value as Map<unknown, unknown>)
       .toArray()
       .map(([k, v]) => [normalisePart(k), normalisePart(v)] as const)
-    return Map(sortedBy(entries, ([key]) => contentKeyOf(key)))
+    return Map(inJsonOrder(entries, ([key]) => contentKeyOf(key)))
   }
   if (Array.isArray(value)) return value.map(normalisePart)
   const fields = Object.entries(value).filter(([, field]) => field !== undefined)
@@ -100,8 +100,8 @@ const contentKeys = new WeakMap<object, SortKey>()
 /** Expects a normalised value, which cannot change. */
 const contentKeyOf = (value: unknown): SortKey =>
   typeof value === 'object' && value !== null
-    ? contentKeys.getOrInsertComputed(value, () => sortKeyOf(toJson(value)))
-    : sortKeyOf(toJson(value))
+    ? contentKeys.getOrInsertComputed(value, () => jsonSortKey(toJson(value)))
+    : jsonSortKey(toJson(value))
 
 function byName(a: string, b: string): number {
   if (a === 'type' || b === 'type') return a === b ? 0 : a === 'type' ? -1 : 1

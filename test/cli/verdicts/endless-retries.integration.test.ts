@@ -28,8 +28,8 @@ const RESENDS = 'state, ping()'
 const LOGS = "state.update('log', (log) => log.push(0))"
 const HOLDS = 'nodes.receiver[0].hasHeard || inFlight.length > 0'
 
-const check = async (file: string) => {
-  const { stdout, code } = await quickly(`check ${file} --runs 10 --states 20000 --guided 0 --no-database`)
+const check = async (file: string, flags = '--states 20000') => {
+  const { stdout, code } = await quickly(`check ${file} --runs 10 ${flags} --guided 0 --no-database`)
   return { text: stdout.replaceAll(/\s+/g, ' '), code }
 }
 
@@ -40,10 +40,15 @@ test.each([
   const { text, code } = await check(beacon(retry, 'nodes.receiver[0].hasHeard !== null'))
   expect(code).toBe(0)
   expect(Number(text.match(/all states within ([\d,]+) steps/)![1]!.replace(',', ''))).toBeLessThan(6_000)
-  expect(text).toMatch(new RegExp(`The search ended at [\\d,]+ ${part}, and found ever more`))
-  const proved = text.match(/--bounds timeout=(\d+)/)?.[1]
-  expect(text.match(/declare `bounds: \{ timeout: (\w+)/)?.[1]).toBe(proved)
+  expect(text).toContain('Proved only with 2 timeouts')
+  expect(text).toMatch(new RegExp(`The search ended at [\\d,]+ ${part}.* declare \`bounds: \\{ timeout: 2 `))
   expect(text).not.toContain('all states: npx')
+})
+
+test('without a proof of a smaller scope, the hint only names what grows', async () => {
+  const { text } = await check(beacon(LOGS, HOLDS), '--states 1000 --quick')
+  expect(text).toContain('local states of sender, and found ever more.')
+  expect(text).not.toContain('For a proof, bound')
 })
 
 test('the bound gives a proof, and no advice', async () => {
