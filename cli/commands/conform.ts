@@ -21,8 +21,10 @@ export async function conformCommand(
   flags: ConformFlags & OutputFlags,
 ): Promise<number> {
   const format = await loadLogFormat(mapping)
-  // The states of a run stay alive, so a growing young generation would add 100 MB to a long log and save no time.
+  // The states of a run stay alive, so a growing young generation would add 100 MB to a long log and save little time.
   setFlagsFromString('--semi-space-growth-factor=1')
+  // Each collection of so small a generation is too short to repay the waking of other threads.
+  setFlagsFromString('--no-parallel-scavenge')
   const run = await runConform(format, logs, { out: DEFAULT_TRACE_FOLDER, ...flags })
   const page = flags.html === undefined ? '' : await writePage(flags.html, pageTrace(run))
   if (flags.json) printJson(run.output, flags)

@@ -63,7 +63,14 @@ export class LogSearch<Step> {
   turnAt(position: LogPosition<Step>, heads = this.headsOf(position)) {
     if (heads.length === 1) return this.space.turn(position.state, heads, ONLY_SEQUENCE)
     const share = (i: number): number => position.cursors[i]! / this.sequences[i]!.length
-    const open = [...heads.keys()].filter((i) => heads[i] !== undefined).sort((a, b) => share(a) - share(b))
+    // This runs for every line, and the native sort takes far longer than an insertion sort of so few.
+    const open: number[] = []
+    for (let i = 0; i < heads.length; i++) {
+      if (heads[i] === undefined) continue
+      let at = open.length
+      for (; at > 0 && share(open[at - 1]!) > share(i); at--) open[at] = open[at - 1]!
+      open[at] = i
+    }
     return this.space.turn(position.state, heads, open)
   }
 

@@ -88,7 +88,7 @@ export class UnorderedPlan implements FaultPlan {
 interface Token {
   readonly envelope: number
   /** The index of the step that delivers it. */
-  deliveredAt?: number
+  deliveredAt?: number | undefined
   /** The adjacent copy that is delivered next. */
   repeat?: Token
   /** For a message that copies keep in flight: the index of the last entry whose gap needs it. */
@@ -101,7 +101,7 @@ interface Entry {
   readonly token: Token | undefined
   isBeforeGap: boolean
   /** The copies that are delivered in its gap. */
-  readonly copies: Token[]
+  copies: Token[] | undefined
 }
 
 class LinkPlan {
@@ -119,8 +119,8 @@ class LinkPlan {
 
 export class OrderedPlan implements FaultPlan {
   readonly #links = new Map<number, LinkPlan>()
-  /** By step, the links to which it adds an entry. */
-  readonly #touched: LinkPlan[][] = []
+  /** The link of each entry that the replay has yet to send, the latest first. */
+  readonly #unsent: LinkPlan[] = []
 
   constructor(
     private readonly system: System,
@@ -129,19 +129,23 @@ export class OrderedPlan implements FaultPlan {
     for (const [step, { delivery, sends, crash }] of traffic.entries()) {
       if (delivery !== undefined) this.#planDelivery(step, delivery)
       const added = [
-        ...sends.map((envelope) => [this.#linkOf(envelope), { envelope }] as const),
+        ...sends.map((envelope) => [this.#linkOf(envelope), { envelope, deliveredAt: undefined }] as const),
         ...(crash?.cuts ?? []).map((to) => [this.#linkAt(crash!.node * 64 + to), undefined] as const),
       ]
-      for (const [link, token] of added) link.entries.push({ step, token, isBeforeGap: false, copies: [] })
-      this.#touched[step] = [...new Set(added.map(([link]) => link))]
-      for (const { entries } of this.#touched[step]) entries.at(-1)!.isBeforeGap = true
+      for (const [link, token] of added) {
+        link.entries.push({ step, token, isBeforeGap: false, copies: undefined })
+        this.#unsent.push(link)
+      }
+      for (const [{ entries }] of added) entries.at(-1)!.isBeforeGap = true
     }
+    this.#unsent.reverse()
   }
 
   #planDelivery(step: number, { envelope, way }: PossibleDelivery): void {
     const [link, { behind, isCopy }] = [this.#linkOf(envelope), partsOfWay(way)]
     const at = link.entries.length - 1 - behind
-    for (; link.passed <= at; link.passed++) {
+    const loses = this.system.cluster.budgets.loss > 0
+    for (; loses && link.passed <= at; link.passed++) {
       const { token } = link.entries[link.passed]!
       if (token !== undefined) link.originals.set(token.envelope, token)
     }
@@ -149,9 +153,8 @@ export class OrderedPlan implements FaultPlan {
     const token: Token = isCopy ? { envelope } : entry.token!
     token.deliveredAt = step
     if (isCopy && !entry.isBeforeGap) link.lastDelivered!.repeat = token
-    else if (isCopy) entry.copies.push(token)
-    if (isCopy && entry.isBeforeGap && this.system.cluster.budgets.loss > 0)
-      link.originals.get(envelope)!.keptUntil = at
+    else if (isCopy) entry.copies = [...(entry.copies ?? []), token]
+    if (isCopy && entry.isBeforeGap && loses) link.originals.get(envelope)!.keptUntil = at
     link.lastDelivered = token
     link.isFinished = false
   }
@@ -167,17 +170,24 @@ export class OrderedPlan implements FaultPlan {
   }
 
   afterStep(index: number, kernel: Kernel): void {
-    for (const link of this.#touched[index]!)
-      for (; link.entries[link.sent]?.step === index; link.sent++) {
-        const { token, isBeforeGap, copies } = link.entries[link.sent]!
-        if (token === undefined) this.#cut(link, kernel)
-        else link.queue.push(token)
-        if (token?.keptUntil !== undefined) link.kept.push(token)
-        if (!isBeforeGap) continue
-        link.kept = link.kept.filter(({ keptUntil }) => keptUntil! > link.sent)
-        for (const copy of [...copies, ...link.kept.map(({ envelope }) => ({ envelope, keptUntil: link.sent + 1 }))])
-          if (this.#duplicate(kernel, copy.envelope)) link.queue.push(copy)
-      }
+    while (this.#unsent.length > 0) {
+      const link = this.#unsent.at(-1)!
+      if (link.entries[link.sent]!.step !== index) return
+      this.#sendEntry(link, kernel)
+      link.sent++
+      this.#unsent.pop()
+    }
+  }
+
+  #sendEntry(link: LinkPlan, kernel: Kernel): void {
+    const { token, isBeforeGap, copies = [] } = link.entries[link.sent]!
+    if (token === undefined) this.#cut(link, kernel)
+    else link.queue.push(token)
+    if (token?.keptUntil !== undefined) link.kept.push(token)
+    if (!isBeforeGap) return
+    link.kept = link.kept.filter(({ keptUntil }) => keptUntil! > link.sent)
+    for (const copy of [...copies, ...link.kept.map(({ envelope }) => ({ envelope, keptUntil: link.sent + 1 }))])
+      if (this.#duplicate(kernel, copy.envelope)) link.queue.push(copy)
   }
 
   /** A message that no line receives is left in flight, unless it could block a later one or hold up time. */

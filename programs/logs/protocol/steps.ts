@@ -89,7 +89,7 @@ export class ProtocolSteps {
         yield { kind: EVENT.invoke, node, operand: this.#operationAt(seat), way: -1 }
         return
       }
-      if ((type ?? 'deliver') === 'deliver')
+      if ((type ?? 'deliver') === 'deliver' && state[this.ids.length + node] !== EMPTY)
         for (const { envelope, way } of this.network.deliveries(
           state,
           node,
@@ -97,6 +97,8 @@ export class ProtocolSteps {
           message,
         ))
           yield { kind: EVENT.deliver, node, operand: envelope, way }
+      // Only a delivery has a sender or a message.
+      if (type === 'deliver' || (type === undefined && (from ?? message) !== undefined)) return
       if ((type ?? 'timeout') === 'timeout')
         for (const operand of system.dueTimers(local, 0)) yield { kind: EVENT.timeout, node, operand, way: 0 }
       if ((type ?? 'invoke') === 'invoke') yield* this.#unloggedInvocations(state, node)
