@@ -1,9 +1,29 @@
-/** The logs of random runs of every shipped protocol are never refused, and nearly all are accepted. */
+/** The logs of random runs of every shipped protocol and machine are never refused, and nearly all are accepted. */
 import { expect, test } from 'vitest'
-import { System } from '../../kernel/index.js'
-import { catalogue, type Suite } from '../../properties/index.js'
+import { compactionSuite } from '../../examples/designs/compaction.js'
+import { migrationSuite } from '../../examples/designs/migration.js'
+import { type Run, System } from '../../kernel/index.js'
+import { actorSpecs, catalogue, machineSpecs, type Suite } from '../../properties/index.js'
 import { logFormat } from '../../properties/kinds/logs/index.js'
-import { checkRecords, HIDINGS, linesOfRun, randomFrom, randomRun } from './generate.js'
+import { SUITE_PARSER } from '../../runner/loading/index.js'
+import { parseArgument } from '../../runner/options/index.js'
+import { checkRecords, HIDINGS, type Hidings, linesOfRun, randomFrom, randomRun } from './generate.js'
+import { linesOfMachineRun, MACHINE_HIDINGS } from './generate-machines.js'
+
+interface Subjects<Line> {
+  readonly suites: readonly Suite[]
+  readonly linesOf: (run: Run) => Line[]
+  readonly hidings: Hidings<Line>
+}
+
+const PROTOCOLS = { suites: [...catalogue, ...actorSpecs], linesOf: linesOfRun, hidings: HIDINGS }
+const MACHINES = {
+  suites: [...machineSpecs, compactionSuite, migrationSuite].map((suite) =>
+    parseArgument('a suite', suite, SUITE_PARSER),
+  ),
+  linesOf: linesOfMachineRun,
+  hidings: MACHINE_HIDINGS,
+}
 
 /** The configuration with the most kinds of fault. Byzantine messages are not supported. */
 function configOf({ protocol }: Suite): string | undefined {
@@ -15,15 +35,20 @@ function configOf({ protocol }: Suite): string | undefined {
   return best.count < 0 ? undefined : best.config
 }
 
-async function checkCatalogue(runs: number, steps: number, hidingsPerRun: number): Promise<void> {
+async function checkLogs<Line>(
+  subjects: Subjects<Line>,
+  runs: number,
+  steps: number,
+  hidingsPerRun = Object.keys(subjects.hidings).length,
+): Promise<void> {
   const [refused, undecided] = [[] as string[], [] as string[]]
-  const hidings = Object.entries(HIDINGS)
+  const hidings = Object.entries(subjects.hidings)
   let total = 0
-  for (const suite of catalogue) {
+  for (const suite of subjects.suites) {
     const config = configOf(suite)
     const random = randomFrom(suite.protocol.name)
     for (let i = 0; config !== undefined && i < runs; i++) {
-      const lines = linesOfRun(randomRun(new System(suite.protocol, { config }), steps, random))
+      const lines = subjects.linesOf(randomRun(new System(suite.protocol, { config }), steps, random))
       for (let j = 0; lines.length > 0 && j < hidingsPerRun; j++) {
         const [hidden, hide] = hidings[total++ % hidings.length]!
         const { files, options } = hide(lines, random)
@@ -42,8 +67,12 @@ async function checkCatalogue(runs: number, steps: number, hidingsPerRun: number
   expect(undecided.length, undecided.join('\n')).toBeLessThanOrEqual(total / 100)
 }
 
-test('accepts two logs of each shipped protocol', () => checkCatalogue(1, 40, 2))
+test('accepts two logs of each shipped protocol', () => checkLogs(PROTOCOLS, 1, 40, 2))
+
+test('accepts logs of each shipped machine', () => checkLogs(MACHINES, 1, 20))
 
 test('accepts 99% of the logs of the shipped protocols, and refuses none', { tags: ['long'], timeout: 600_000 }, () =>
-  checkCatalogue(3, 80, Object.keys(HIDINGS).length),
+  checkLogs(PROTOCOLS, 3, 80),
 )
+
+test('does so for the shipped machines', { tags: ['long'], timeout: 600_000 }, () => checkLogs(MACHINES, 5, 60))

@@ -4,7 +4,7 @@ import { EVENT, KINDS } from '../../kernel/base/events/index.js'
 import { describe, type Json, jumpOf, kindOf, Run, type System, toJson } from '../../kernel/index.js'
 import { CONFORM_OPTIONS, type ConformFlags } from '../../programs/logs/options.js'
 import { type ConformRun, conformFiles } from '../../programs/logs/run.js'
-import type { LogFormat, LogLine, LogOptions } from '../../properties/kinds/logs/index.js'
+import type { LogFormat, LogLine } from '../../properties/kinds/logs/index.js'
 
 export type Random = () => number
 
@@ -85,9 +85,11 @@ export const linesOfRun = (run: Run): LogLine[] => run.choices.flatMap((_, i) =>
 
 const onlyEvent = ({ state: _state, sent: _sent, completed: _completed, ...event }: LogLine): LogLine => event
 
+export const halfOf = (random: Random, fields: object): object =>
+  Object.fromEntries(Object.entries(fields).filter(([name]) => name === 'type' || random() < 0.5))
+
 function withHalfOfFields(random: Random, line: LogLine): LogLine {
-  const half = (fields: object) =>
-    Object.fromEntries(Object.entries(fields).filter(([name]) => name === 'type' || random() < 0.5))
+  const half = (fields: object) => halfOf(random, fields)
   const { message, state, sent, completed } = line
   return {
     ...onlyEvent(line),
@@ -96,17 +98,19 @@ function withHalfOfFields(random: Random, line: LogLine): LogLine {
   }
 }
 
-interface HiddenLog {
-  readonly files: Readonly<Record<string, readonly LogLine[]>>
-  readonly options?: LogOptions
+interface HiddenLog<Line> {
+  readonly files: Readonly<Record<string, readonly Line[]>>
+  readonly options?: object
 }
+
+/** The ways in which a log leaves things out, by what they hide. */
+export type Hidings<Line> = Readonly<Record<string, (lines: readonly Line[], random: Random) => HiddenLog<Line>>>
 
 const typeOf = ({ message }: LogLine): string | undefined => (message as { type: string } | undefined)?.type
 
 const byNode = (lines: readonly LogLine[]) => Object.groupBy(lines, ({ node }) => node) as Record<string, LogLine[]>
 
-/** The ways in which a log leaves things out. */
-export const HIDINGS: Readonly<Record<string, (lines: readonly LogLine[], random: Random) => HiddenLog>> = {
+export const HIDINGS: Hidings<LogLine> = {
   nothing: (log) => ({ files: { log } }),
   'half of the fields': (lines, random) => ({ files: { log: lines.map((line) => withHalfOfFields(random, line)) } }),
   'half of the fields, and the order of nodes': (lines, random) => ({
