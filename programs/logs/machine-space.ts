@@ -26,7 +26,6 @@ import {
   packedStateOf,
   protocolOf,
   START,
-  storedChoiceOf,
 } from '../../kernel/machine-adapter/internal.js'
 import { shortValueWords } from '../../traces/render/index.js'
 import { expectKnownName, type Line, lineError, type StepFields } from './lines.js'
@@ -41,13 +40,11 @@ import {
   type PathEntry,
   type Replay,
   type SearchTurn,
+  type SpaceSettings,
 } from './space.js'
-import { agrees, fromJson, type LineDifference } from './values.js'
+import { agrees, fromJson, hasValue, type LineDifference } from './values.js'
 
-export interface MachineSettings {
-  readonly config: string | object | undefined
-  readonly unlogged: readonly StepFields[]
-  readonly complete: boolean
+export interface MachineSettings extends SpaceSettings {
   readonly start: { readonly state?: object } | undefined
 }
 
@@ -65,11 +62,15 @@ export class MachineSpace implements LogSpace<MachineStep> {
   readonly system: System
   readonly initial: MatchState[] = []
   readonly start: State
+  readonly absent: readonly string[]
   blindSpot: string | undefined
   readonly #machine: MachineSystem
   readonly #instances = new Map<string, readonly number[]>()
   /** By sequence, the actions that run freely once it has ended. */
   readonly #actionsOf: readonly ReadonlySet<number>[]
+  readonly #absentActions: readonly number[]
+  /** The labels of the choices that any action has made so far. */
+  readonly #labels = new Set<string>()
 
   constructor(
     protocol: AnyProtocol,
@@ -88,12 +89,16 @@ export class MachineSpace implements LogSpace<MachineStep> {
     this.#machine = machineOf(this.system).system
     this.#machine.initial((words) => void this.initial.push(Array.from(words)))
     const names = this.#machine.layout.variables.map(({ name }) => name)
-    for (const pattern of unlogged) this.#named(pattern, 'unlogged')
+    const named = this.#withProcesses(new Set(unlogged.map((pattern) => this.#named(pattern, 'unlogged'))))
     for (const line of sequences.flat())
       for (const name in line.fields.state) expectKnownName(line, 'a variable', name, names)
     this.#actionsOf = sequences.map((lines) =>
       this.#withProcesses(new Set(lines.map((line) => this.#named(line.fields, line)))),
     )
+    const isAbsent = (i: number): boolean =>
+      this.#processOf(i) !== undefined && ![named, ...this.#actionsOf].some((actions) => actions.has(i))
+    this.#absentActions = settings.complete ? [] : [...this.#machine.actions.keys()].filter(isAbsent)
+    this.absent = [...new Set(this.#absentActions.map((i) => this.#processOf(i)!))]
   }
 
   #named({ action, parameters }: StepFields, where: Line | string): readonly number[] {
@@ -114,28 +119,45 @@ export class MachineSpace implements LogSpace<MachineStep> {
     })
   }
 
-  /** A file that has one step of a process speaks for the whole process. Its id is the first parameter, if it has several. */
-  #withProcesses(named: ReadonlySet<readonly number[]>): Set<number> {
+  /** Names the process of an action, if it has one. Its id is the first parameter, if it has several. */
+  #processOf(i: number): string | undefined {
     const { actions, translation } = this.#machine
-    const ownerOf = (i: number): string => {
-      const { action, origin, parameters, label } = actions[i]!
-      const process = origin && translation!.processes.find(({ name }) => action.startsWith(`${name}.`))
-      return process ? canonicalText([process.name, process.ids.length > 1 ? toJson(parameters[0]) : null]) : label
-    }
+    const { action, origin, parameters } = actions[i]!
+    const process = origin && translation!.processes.find(({ name }) => action.startsWith(`${name}.`))
+    return process && process.ids.length > 1
+      ? `${process.name}(${canonicalText(toJson(parameters[0]))})`
+      : process?.name
+  }
+
+  /** A file that has one step of a process speaks for the whole process. */
+  #withProcesses(named: ReadonlySet<readonly number[]>): Set<number> {
+    const { actions } = this.#machine
+    const ownerOf = (i: number): string => this.#processOf(i) ?? actions[i]!.label
     const owners = new Set([...named].flat().map(ownerOf))
     return new Set(actions.keys().filter((i) => owners.has(ownerOf(i))))
   }
 
+  namesEvent({ fields: { action, choices } }: Line): boolean {
+    const isProcess = this.#machine.translation?.processes.some(({ name }) => name === action)
+    return (action !== undefined && !isProcess) || hasValue(choices)
+  }
+
+  /** With `isLenient`, a choice that is missing or whose logged option is not on offer does not rule a step out. */
   *#moves(
     before: MatchState,
     actions: Iterable<number>,
     choices: StepFields['choices'] = {},
+    isLenient = false,
   ): Generator<Move<MachineStep>> {
-    const labels = Object.keys(choices)
+    const labels = isLenient ? [] : Object.keys(choices)
     for (const action of actions) {
       const combinations = new Combinations()
-      const pick = (label: string, options: Options): number =>
-        labels.includes(label) ? indexOfOption(choices[label], options) : combinations.pick(label, options)
+      const pick = (label: string, options: Options): number => {
+        this.#labels.add(label)
+        if (!Object.hasOwn(choices, label)) return combinations.pick(label, options)
+        const index = indexOfOption(choices[label], options)
+        return index < 0 && isLenient ? combinations.pick(label, options) : index
+      }
       do {
         if (combinations.passed === COMBINATIONS_MAX) {
           this.blindSpot ??= `${this.#machine.actions[action]!.label} has too many outcomes to try; give the options that it takes as choices`
@@ -186,6 +208,7 @@ export class MachineSpace implements LogSpace<MachineStep> {
     for (const pattern of this.settings.unlogged)
       yield* this.#moves(state, this.#named(pattern, 'unlogged'), pattern.choices)
     if (this.settings.complete) return
+    if (this.settings.freesAbsent) yield* this.#moves(state, this.#absentActions)
     const ended = this.#actionsOf.filter((_, i) => heads[i] === undefined).flatMap((actions) => [...actions])
     yield* this.#moves(
       state,
@@ -195,22 +218,32 @@ export class MachineSpace implements LogSpace<MachineStep> {
 
   misses(before: MatchState, line: Line): Miss[] {
     const [{ fields }, named] = [line, this.#named(line.fields, line)]
-    const fixed = this.#moves(before, named, fields.choices).take(MISSES_MAX).toArray()
+    const { choices = {} } = fields
+    const fixed = this.#moves(before, named, choices).take(MISSES_MAX).toArray()
     const blindSpot = this.blindSpot
-    const moves = fixed.length > 0 ? fixed : this.#moves(before, named).take(MISSES_MAX).toArray()
+    const moves = fixed.length > 0 ? fixed : this.#moves(before, named, choices, true).take(MISSES_MAX).toArray()
     this.blindSpot = blindSpot
+    // Labels are not declared. One is misspelt if no step has had it, and this step has a choice that the line leaves open.
+    if (moves.some(({ step }) => step.picks?.some(({ label }) => !Object.hasOwn(choices, label))))
+      for (const label in choices) expectKnownName(line, 'the label of a choice', label, [...this.#labels])
     return moves.map(({ state, step: { action, picks = [] } }) => {
-      const differences: LineDifference[] = []
-      const taken = Object.fromEntries(picks.map(storedChoiceOf).map(({ label, option }) => [label, fromJson(option)]))
-      if (agrees(fields.choices ?? {}, taken, 'choices', differences)) this.#fits(state, fields, differences)
+      const differences = Object.entries(choices).flatMap(([label, logged]): LineDifference[] => {
+        const options = picks.find((pick) => pick.label === label)?.options
+        if (options !== undefined && indexOfOption(logged, options) >= 0) return []
+        const note = options ? `the model allows ${optionsText(options)}` : 'the model makes no such choice here'
+        return [{ path: `choices.${label}`, logged, model: undefined, note }]
+      })
+      if (differences.length === 0) this.#fits(state, fields, differences)
       return { step: this.#machine.actions[action]!.label, differences }
     })
   }
 
   obstacle(path: readonly PathEntry<MachineStep>[], line: Line): string | undefined {
     const [{ actions }, { state }, named] = [this.#machine, path.at(-1)!, this.#named(line.fields, line)]
+    if (!this.#moves(state, named, line.fields.choices, true).next().done) return undefined
     const isEnabled = (action: number): boolean => !this.#moves(state, [action]).next().done
-    if (named.some(isEnabled)) return undefined
+    const other = named.find(isEnabled)
+    if (other !== undefined) return `${actions[other]!.label} is enabled, but not with these choices.`
     const enabled = [...new Set([...actions.keys()].filter(isEnabled).map((i) => actions[i]!.action))]
     const { label, step } = actions[named[0]!]!
     const read = catchModelError(() =>
@@ -248,6 +281,12 @@ export class MachineSpace implements LogSpace<MachineStep> {
     }
     return { follow, withoutUnused: (state) => state, hasLostResponse: false }
   }
+}
+
+function optionsText(options: Options): string {
+  if (isOptionList(options))
+    return `${options.length > 1 ? 'one of' : 'only'} ${shortValueWords(toJson(options.length > 1 ? options : options[0]), 70)}`
+  return options.length > 1 ? `${options.first} to ${options.first + options.length - 1}` : `only ${options.first}`
 }
 
 /** Returns -1 if the option is not on offer, which disables the action. */

@@ -15,6 +15,8 @@ export interface ConformOutput {
   readonly matched: number
   /** The steps of that run that have no line. */
   readonly unloggedSteps: number
+  /** The lines that name no event, and so match any step that has their state and effects. */
+  readonly linesWithoutEvent: number
   /** The states that the search tried. */
   readonly states: number
   /** The number of records that the mapping skipped, by reason. */
@@ -33,7 +35,7 @@ export interface StuckOutput {
   readonly line: number
   /** The text of that line. */
   readonly record: string
-  /** The step of the model that comes nearest, or `null` if it allows none of that kind. */
+  /** The step of the model that comes nearest, or `null` if it allows none that resembles the line. */
   readonly nearest: string | null
   /** A value is absent where the log or the model has none. */
   readonly differences: readonly {
@@ -46,6 +48,8 @@ export interface StuckOutput {
   readonly alternatives: readonly string[]
   /** What rules the line out, if the differences do not show it. */
   readonly obstacle?: string
+  /** Set if the line comes so early that the log may begin in mid-run, and the format has no `start`. */
+  readonly mayNeedStart?: true
   /** If nodes wait for each other, the next lines of the others, as `file:line`. Any of them may be at fault. */
   readonly waiting: readonly string[]
 }

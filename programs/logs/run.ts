@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url'
 import { type Verdict, worst } from '../../checkers/index.js'
 import { LimitExceeded, TooManyOutcomes } from '../../kernel/base/index.js'
 import { holdsSecret, maskData, rememberSecretsIn } from '../../kernel/base/secrets/index.js'
-import { catchModelError, protocolName, toJson } from '../../kernel/index.js'
+import { catchModelError, protocolName } from '../../kernel/index.js'
 import { type AnyProperty, propertiesFor, type Suite } from '../../properties/index.js'
 import { expectationIn, propertyFor } from '../../properties/internal.js'
 import type { LogFormat } from '../../properties/kinds/logs/index.js'
@@ -20,9 +20,9 @@ import { locationOf } from './lines.js'
 import { LogMatch } from './match.js'
 import type { ConformFlags } from './options.js'
 import { type LogFile, readLogFiles } from './records.js'
-import type { ConformOutput, LogPropertyOutput, StuckOutput } from './result.js'
+import type { ConformOutput, LogPropertyOutput } from './result.js'
 import { SafetyJudgement } from './safety.js'
-import { findStuck, type Stuck } from './stuck.js'
+import { findStuck, stuckOutput } from './stuck.js'
 import { type Counterexample, type LastSteps, recordLastSteps, shrinkViolation } from './traces.js'
 
 export interface ConformRun {
@@ -79,10 +79,11 @@ export async function conformFiles(
     lines: attempt?.search.total ?? 0,
     matched: reached?.matched ?? 0,
     unloggedSteps: reached?.unlogged ?? 0,
+    linesWithoutEvent: log.sequences.flat().filter((line) => attempt?.space.namesEvent(line) === false).length,
     states: attempt?.search.states ?? 0,
     skipped: Object.fromEntries(log.skipped),
     cutOff: files.flatMap(({ name, cutOff }) => (cutOff === undefined ? [] : `${name}:${cutOff}`)),
-    ...(stuck && { stuck: stuckOutput(stuck) }),
+    ...(stuck && { stuck: stuckOutput(stuck, 'start' in format.options) }),
     safety: flags.safety,
     properties,
   }
@@ -202,25 +203,4 @@ function traceSaver({ protocol }: Suite, folder: string | undefined): (trace: Tr
 function replays(trace: Trace, protocol: Suite['protocol']): boolean {
   const run = catchModelError(() => traceKind(trace).replayEnabled(trace, systemOf(trace, protocol)))
   return !(run instanceof Error) && run.taken.length === trace.steps.length
-}
-
-function stuckOutput({ line, misses: [nearest, ...others], obstacle, waiting }: Stuck): StuckOutput {
-  const all = nearest?.differences ?? []
-  // The fields of another type of message differ as a matter of course.
-  const ofType = all.filter(({ path }) => path.endsWith('message.type'))
-  return {
-    file: line.file,
-    line: line.number,
-    record: line.text.trim(),
-    nearest: nearest?.step ?? null,
-    differences: (ofType.length > 0 ? ofType : all).map(({ path, logged, model, note }) => ({
-      field: path,
-      ...(logged !== undefined && { log: toJson(logged) }),
-      ...(model !== undefined && { model: toJson(model) }),
-      ...(note && { note }),
-    })),
-    alternatives: [...new Set(others.map(({ step }) => step))].filter((step) => step !== nearest?.step),
-    ...(obstacle && { obstacle }),
-    waiting: waiting.map(locationOf),
-  }
 }

@@ -1,6 +1,6 @@
 /** What the search for a run, and its confirmation, need of a protocol or a machine. */
 import type { ChosenEvent, State, System } from '../../kernel/index.js'
-import type { Line } from './lines.js'
+import type { Line, StepFields } from './lines.js'
 import type { LineDifference } from './values.js'
 
 /** A state of the search. It is not one of the kernel's. */
@@ -32,6 +32,17 @@ export interface SearchTurn<Step> {
 export interface Miss {
   readonly step: string
   readonly differences: readonly LineDifference[]
+  /** Set if the step has so little in common with the line that the differences mean nothing. */
+  readonly isUnrelated?: boolean
+}
+
+/** The options of a format that apply to either kind of model, with those that are functions applied to the log. */
+export interface SpaceSettings {
+  readonly config: string | object | undefined
+  readonly unlogged: readonly StepFields[]
+  readonly complete: boolean
+  /** Lets the `absent` nodes take any steps, as if their files had ended at once. */
+  readonly freesAbsent?: boolean
 }
 
 /** The kernel, in the state that a replay has reached. */
@@ -58,10 +69,14 @@ export interface LogSpace<Step = unknown> {
   readonly start: State
   /** Set once a search has met steps that it cannot list: the reason why it cannot refuse the log. */
   readonly blindSpot: string | undefined
+  /** The nodes or processes that have no line, and that `unlogged` does not name. Empty if the log is `complete`. */
+  readonly absent: readonly string[]
+  /** Whether a line says which step it stands for, and not only who took it. */
+  namesEvent(line: Line): boolean
   /** `sequences` lists those with a next line, in the order of preference. */
   turn(state: MatchState, heads: NextLines, sequences: readonly number[]): SearchTurn<Step>
   matches(state: MatchState, line: Line): Iterable<Move<Step>>
-  /** The steps that come close to a line. */
+  /** The steps that come close to a line. Throws `UsageError` if they show a mistake in the mapping. */
   misses(state: MatchState, line: Line): Miss[]
   /** A sentence on what rules the line out, if its fields alone do not show that. */
   obstacle(path: readonly PathEntry<Step>[], line: Line): string | undefined

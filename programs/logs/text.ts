@@ -2,6 +2,7 @@
 import type { Verdict } from '../../checkers/index.js'
 import { explainOrElse } from '../../kernel/base/index.js'
 import type { Json } from '../../kernel/index.js'
+import { sentencesOf } from '../../traces/explanation/index.js'
 import { maskTrace, renderTrace, type Trace } from '../../traces/index.js'
 import { machineTraceOf, stepRows } from '../../traces/machine/index.js'
 import {
@@ -25,14 +26,14 @@ const ALTERNATIVES_MAX = 2
 const REASONS_MAX = 10
 const RECORD_WIDTH_MAX = 300
 const VALUE_WIDTH_MAX = 70
-/** The columns that a diagram gives to the number of a step. */
-const GUTTER_WIDTH = 5
 
 const TITLES: Readonly<Record<Verdict, string>> = {
   valid: '✓ CONFORMS',
   invalid: '✗ DOES NOT CONFORM',
   unknown: '? UNKNOWN',
 }
+
+const SHORTENED = 'This is a shortened run of the model, and not the log, so its steps and values may differ.'
 
 const row = (label: string, text: string): string => `  ${label.padEnd(9)} ${text}`
 
@@ -50,7 +51,7 @@ export function conformHeadline({ verdict, conformance, model, stuck, properties
 
 /** Ends with a newline. */
 export function conformText({ output, counterexamples, lastSteps }: ConformRun, options: RenderOptions): string {
-  const { verdict, reason, stuck, matched, lines, unloggedSteps, cutOff } = output
+  const { verdict, reason, stuck, matched, lines, unloggedSteps, linesWithoutEvent, cutOff } = output
   const diagram = () =>
     explainOrElse(
       'the diagram',
@@ -66,12 +67,21 @@ export function conformText({ output, counterexamples, lastSteps }: ConformRun, 
     ...(reason === undefined ? [] : [row('Reason', `${reason}.`)]),
     ...(stuck === undefined ? [] : [...stuckLines(stuck), '', ...diagram()]),
     row('Matched', `${withCommas(matched)} of ${count(lines, 'line')}, with ${count(unloggedSteps, 'unlogged step')}`),
+    ...(linesWithoutEvent > 0
+      ? [
+          row(
+            'Loose',
+            `${count(linesWithoutEvent, 'line')} without an event, which any step with those effects matches`,
+          ),
+        ]
+      : []),
     ...skipped.slice(0, REASONS_MAX).map(([why, number]) => row('Skipped', `${count(number, 'record')}: ${why}`)),
     ...(skipped.length > REASONS_MAX ? [row('', `and others, for ${skipped.length - REASONS_MAX} more reasons`)] : []),
     ...cutOff.map((location) => row('Cut off', `${location} was cut off, and is left out`)),
     ...safetyLines(output),
     ...counterexamples.flatMap(({ trace, beginsAt }) => [
       '',
+      SHORTENED,
       ...(beginsAt === undefined ? [] : [`These steps begin in the state before ${locationOf(beginsAt)}.`]),
       renderTrace(trace, options).trimEnd(),
     ]),
@@ -82,7 +92,15 @@ export function conformText({ output, counterexamples, lastSteps }: ConformRun, 
 const valueText = (value: Json | undefined): string =>
   value === undefined ? 'nothing' : shortValueWords(value, VALUE_WIDTH_MAX)
 
-function stuckLines({ record, nearest, differences, alternatives, obstacle, waiting }: StuckOutput): string[] {
+function stuckLines({
+  record,
+  nearest,
+  differences,
+  alternatives,
+  obstacle,
+  mayNeedStart,
+  waiting,
+}: StuckOutput): string[] {
   const differenceText = ({ field, log, model, note }: StuckOutput['differences'][number]): string => {
     // A string and a number may look the same.
     const show = valueText(log) === valueText(model) ? JSON.stringify : valueText
@@ -94,10 +112,15 @@ function stuckLines({ record, nearest, differences, alternatives, obstacle, wait
     ...(obstacle === undefined ? [] : [row('Why', obstacle)]),
     ...(nearest === null ? [] : [row('Nearest', nearest)]),
     ...differences.slice(0, DIFFERENCES_MAX).map((each) => row('Differs', differenceText(each))),
-    ...alternatives.slice(0, ALTERNATIVES_MAX).map((step) => row('Or', step)),
+    ...alternatives
+      .slice(0, ALTERNATIVES_MAX)
+      .map((step, i) => row(nearest === null && i === 0 ? 'Possible' : 'Or', step)),
     ...(more > 0 ? [row('', `and ${count(more, 'other step')}`)] : []),
     ...(waiting.length > 0
       ? [row('Waiting', `the nodes wait for each other, so ${waiting.join(' or ')} may be at fault instead`)]
+      : []),
+    ...(mayNeedStart
+      ? [row('Start', "if the log begins in mid-run, give the state before it as the mapping's start")]
       : []),
   ]
 }
@@ -119,27 +142,29 @@ function safetyLines({ safety, conformance, properties }: ConformOutput): string
   return [row('Safety', summary), ...properties.flatMap(findingOf)]
 }
 
-/** The line of each step takes the place of its number, which would count from an arbitrary step. */
+/** Puts the line of each step before its number, which counts from the first step that is drawn. */
 function diagramLines({ trace: given, locations }: LastSteps, options: RenderOptions): string[] {
   const trace = maskTrace(given)
   if (trace.steps.length === 0) return []
   const width = Math.max(...locations.map(({ length }) => length))
   const rows = trace.machine
     ? stepRows(machineTraceOf(trace).steps)
-    : stepListLines(trace, { ...options, color: false, width: options.width - width }, false)
+    : stepListLines(trace, { ...options, color: false, width: options.width - width - 2 }, false)
   const lines = rows.map((text) => {
-    const [gutter, first, last = first] = /^\s{1,3}(\d)(?:[–-](\d))? {1,2}(?<=^.{5})/.exec(text) ?? [
-      ' '.repeat(GUTTER_WIDTH),
-    ]
+    const [, first, last = first] = /^\s{1,3}(\d)(?:[–-](\d))? {1,2}(?<=^.{5})/.exec(text) ?? []
     const own = first === undefined ? [] : locations.slice(Math.max(0, Number(first) - 1), Number(last))
-    return `  ${(own.findLast(Boolean) ?? '').padEnd(width)}  ${text.slice(gutter.length)}`.trimEnd()
+    // The first step that is drawn is seldom the start of the log.
+    const words = text.replace('sent at the start', 'sent earlier')
+    return `  ${(own.findLast(Boolean) ?? '').padEnd(width)}${words}`.trimEnd()
   })
   return [...lines, '']
 }
 
 /** The first counterexample, or else the end of the longest run, in which each step has its line. */
 export function pageTrace({ output, counterexamples, lastSteps }: ConformRun): Trace | undefined {
-  if (counterexamples.length > 0 || lastSteps === undefined) return counterexamples[0]?.trace
+  const violation = counterexamples[0]?.trace
+  if (violation !== undefined) return withSentences(violation, [conformHeadline(output), SHORTENED])
+  if (lastSteps === undefined) return undefined
   const { trace, locations } = lastSteps(STEPS_IN_PAGE)
   const sentences = [
     conformHeadline(output),
@@ -148,5 +173,11 @@ export function pageTrace({ output, counterexamples, lastSteps }: ConformRun): T
   ]
   const why = sentences.map((text) => text.trim().replace(/^(\w+) {2,}/, '$1: '))
   const steps = trace.steps.map((step, i) => (locations[i] ? { ...step, details: [locations[i]] } : step))
-  return { ...trace, steps, why, explanation: why.map((text) => ({ parts: [text] })) }
+  return withSentences({ ...trace, steps }, why)
 }
+
+const withSentences = (trace: Trace, added: readonly string[]): Trace => ({
+  ...trace,
+  why: [...trace.why, ...added],
+  explanation: [...sentencesOf(trace), ...added.map((text) => ({ parts: [text] }))],
+})

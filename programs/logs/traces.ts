@@ -6,8 +6,9 @@ import { catchModelError, EVENT, type Json, kindOf, type Run, System } from '../
 import type { AnyProperty } from '../../properties/index.js'
 import { recordTrace, shrinkRun, type Trace } from '../../traces/index.js'
 import { withoutStartStep } from '../../traces/machine/index.js'
-import type { Confirmation } from './confirm.js'
+import type { Confirmation, RunExcerpt } from './confirm.js'
 import { type Line, locationOf } from './lines.js'
+import { isInvocation } from './protocol/clients.js'
 import type { SafetyJudgement } from './safety.js'
 
 /** The end of a matched run, with the line of each step as `RunExcerpt` has it. */
@@ -36,7 +37,29 @@ export function recordLastSteps(
       why: [],
     }),
   )
-  return { trace: forDisplay(trace, false), locations: lines.slice(run.length - trace.steps.length).map(locationText) }
+  const shown = lines.slice(run.length - trace.steps.length)
+  return { trace: withLoggedClients(forDisplay(trace, false), shown), locations: shown.map(locationText) }
+}
+
+const UNNAMED_CLIENT = 'client'
+
+/** Calls each client as the log does. The kernel needs a client for every operation, and those that it made up are drawn as one. */
+function withLoggedClients(trace: Trace, lines: RunExcerpt['lines']): Trace {
+  const names = new Map<string, string>()
+  for (const [i, { event }] of trace.steps.entries()) {
+    const fields = lines[i]?.fields
+    if (event.type === 'invoke' && fields && isInvocation(fields))
+      names.set(event.client, fields.client ?? UNNAMED_CLIENT)
+  }
+  const nameOf = (client: string): string => names.get(client) ?? client
+  const used = trace.steps.flatMap((step) => step.client.map(({ client }) => trace.clients[client]!))
+  const clients = [...new Set(trace.clients.filter((client) => used.includes(client)).map(nameOf))]
+  const steps = trace.steps.map((step) => ({
+    ...step,
+    event: 'client' in step.event ? { ...step.event, client: nameOf(step.event.client) } : step.event,
+    client: step.client.map((each) => ({ ...each, client: clients.indexOf(nameOf(trace.clients[each.client]!)) })),
+  }))
+  return { ...trace, clients, steps }
 }
 
 /** Leaves out the workload, which is as long as the log, observers that did not see the whole run, and responses to earlier operations. */

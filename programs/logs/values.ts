@@ -19,11 +19,19 @@ export interface LineDifference {
   readonly model: unknown
   /** Replaces the model's value in a report. */
   readonly note?: string
+  /** For a field that the model's value lacks: a field of that value with a similar name. */
+  readonly meant?: string | undefined
 }
 
 type Fields = Readonly<Record<string, unknown>>
 
 export const isObject = (value: unknown): value is Fields => typeof value === 'object' && value !== null
+
+/** Whether a logged value could differ from the model's. An object without values matches anything. */
+export const hasValue = (logged: unknown): boolean =>
+  isObject(logged) && !Array.isArray(logged) && !isImmutable(logged)
+    ? Object.values(logged).some(hasValue)
+    : logged !== undefined
 
 /** The elements of a list or a set, or the entries of a map. */
 const elementsOf = (model: unknown): unknown[] | undefined =>
@@ -57,8 +65,12 @@ function fieldsAgree(logged: Fields, model: Fields, path: string, found: LineDif
       const value = fieldOf(model, key)
       if (agrees(logged[key], value, found && `${path}.${key}`, found)) continue
       if (found !== undefined && value === undefined && !isKeyed(model)) {
-        const meant = nearestName(key, Object.keys(toJson(model) as object))
-        found.push({ ...found.pop()!, note: `the model has no such field${meant ? `; did you mean ${meant}?` : ''}` })
+        const meant = nearestName(
+          key,
+          Object.keys(toJson(model) as object).filter((name) => !(name in logged)),
+        )
+        const note = `the model has no such field${meant ? `; did you mean ${meant}?` : ''}`
+        found.push({ ...found.pop()!, note, meant })
       }
     }
     if (found === undefined) return false

@@ -6,8 +6,18 @@ import { conformFiles } from '../../programs/logs/run.js'
 import { catalogue } from '../../properties/index.js'
 import { type LogLine, logFormat } from '../../properties/kinds/logs/index.js'
 import { PLAIN_RENDERING } from '../../traces/render/index.js'
+import { reportHeadline } from '../../traces/report/headline.js'
+import { reportOf } from '../../traces/report/index.js'
 import { checkRecords } from './generate.js'
-import { accountSuite, leaseSuite, queueSuite, relayHistory, relayInFlight, relaySuite } from './models.js'
+import {
+  accountSuite,
+  counterSuite,
+  leaseSuite,
+  queueSuite,
+  relayHistory,
+  relayInFlight,
+  relaySuite,
+} from './models.js'
 
 const write = (serial: number): LogLine => ({
   node: 'front',
@@ -35,18 +45,54 @@ const plain = logFormat(relaySuite)
 describe('matching', () => {
   test('supplies only the steps that unlogged names', async () => {
     const log = writes(2).filter(({ node }) => node === 'front')
-    expect(await check(plain, { log })).toMatchObject({ verdict: 'invalid', stuck: { line: 2 } })
+    const refused = { verdict: 'invalid', stuck: { line: 2 } }
+    expect(await check(logFormat(relaySuite, { complete: true }), { log })).toMatchObject(refused)
+    expect(await check(plain, { log: [...log, read(20)] })).toMatchObject(refused)
     expect(await check(logFormat(relaySuite, { unlogged: [{ node: 'cache' }] }), { log })).toMatchObject({
       verdict: 'valid',
       unloggedSteps: 2,
     })
   })
 
+  test('names a node without lines, and refuses the log only if no step of that node could explain it', async () => {
+    const { front } = byNode(writes(2))
+    for (const files of [{ front: front! }, { front: front!, cache: [] }])
+      expect(await check(plain, files)).toMatchObject({
+        verdict: 'unknown',
+        reason: expect.stringContaining('no line of cache'),
+      })
+    expect(await check(plain, { front: [write(1), write(3)] })).toMatchObject({
+      verdict: 'invalid',
+      stuck: { line: 2 },
+    })
+  })
+
+  test('says that a message is not in flight, and compares the line only with one that resembles it', async () => {
+    const { stuck, text } = await check(plain, { log: [write(1), write(2), put(2), put(3)] })
+    expect(stuck).toMatchObject({ nearest: null, differences: [] })
+    expect(text).toMatch(/No such message to cache is in flight.\n +Possible +deliver put/)
+  })
+
+  test('suggests start only where a log is stuck at its beginning, and has none', async () => {
+    const log = writes(2, 8)
+    expect((await check(plain, { log })).text).toContain('begins in mid-run')
+    expect((await check(logFormat(relaySuite, { start: {} }), { log })).text).not.toContain('mid-run')
+    expect((await check(plain, { log: [...writes(1), ...log] })).text).not.toContain('mid-run')
+  })
+
+  test('draws only the clients that the log names, and numbers the steps that it cites', async () => {
+    const log = [write(1), write(2), { ...write(3), client: 'ann' }, put(1), put(2, 7)]
+    const { text, run } = await check(plain, { log })
+    expect(pageTrace(run)!.clients.toSorted()).toEqual(['ann', 'client'])
+    expect(text).toMatch(/log:1 +1 .*front ← client: write 10[\s\S]*front ← ann[\s\S]*sent in step 1/)
+  })
+
   test('names the line, the nearest step and the field, and draws the last steps of a long log with their lines', async () => {
     const { stuck, text, run } = await check(plain, { log: [...writes(400), write(401), put(401, 7)] })
     expect(stuck).toMatchObject({ line: 1202, differences: [{ field: 'message.value', log: 7, model: 4010 }] })
-    expect(text).toMatch(/Nearest +deliver put .* from front to cache[\s\S]*log:1201 .*front ← client\d+: write 4010/)
+    expect(text).toMatch(/Nearest +deliver put .* from front to cache[\s\S]*log:1201 .*front ← client: write 4010/)
     expect(pageTrace(run)!.steps.at(-1)!.details).toEqual(['log:1201'])
+    expect(reportHeadline(reportOf(pageTrace(run)!))).toContain('The log does not conform')
   })
 
   test('lets a node run on after its file ends, unless the files are complete', async () => {
@@ -134,6 +180,7 @@ describe('a mapping that checks nothing', () => {
     [{ node: 'cache', message: { serial: undefined } }, /message.serial, got undefined/],
     [{ node: 'cache', message: { serial: 2 ** 60 } }, /beyond 2\^53/],
     [{ node: 'cache', time: 3 }, /no clock/],
+    [{ ...write(1), sent: [{ message: { serail: 1 } }] }, /a field of sent.message, got serail; did you mean serial/],
     [undefined, /to return a line/],
   ])('is an error for %o', (line, error) =>
     expect(check(logFormat(relaySuite, { line: () => line as never }), { log: [{}] })).rejects.toThrow(error),
@@ -148,6 +195,29 @@ describe('a mapping that checks nothing', () => {
     const constant = { node: 'cache', operation: { f: 'read' }, state: { serial: 0 } } as const
     expect((await check(logFormat(relaySuite, { line: () => constant }), { log })).reason).toContain('checks nothing')
   })
+
+  test.each([{}, { type: 'deliver' }, { from: 'front' }, { message: {}, state: {} }])(
+    'is unknown if some lines have only a node and %o, however strict the others are',
+    async (fields) => {
+      const log = [...writes(30), write(31), { node: 'cache', ...fields }]
+      expect(await check(plain, { log })).toMatchObject({
+        verdict: 'unknown',
+        reason: expect.stringContaining('checks nothing in 1 line of 92, first at log:92'),
+      })
+    },
+  )
+
+  test('counts the lines that name no event, and is unknown if they are most lines and cannot be refused', async () => {
+    const strict = [1, 2].map((count) => ({ action: 'Count', state: { count } }))
+    const checkWith = (state: (count: number) => object) =>
+      check(logFormat(counterSuite), { log: [...strict, ...[3, 4, 5].map((count) => ({ state: state(count) }))] })
+    expect(await checkWith((count) => ({ count }))).toMatchObject({
+      verdict: 'valid',
+      text: expect.stringContaining('3 lines without an event'),
+    })
+    const { reason } = await checkWith(() => ({ isOn: true }))
+    expect(reason).toContain('checks nothing in them')
+  })
 })
 
 describe('safety', () => {
@@ -160,12 +230,13 @@ describe('safety', () => {
   ]
 
   test.each([3, 400])('shrinks an incident after %i writes to four steps', async (after) => {
-    const { run, properties, conformance } = await check(plain, { log: incident(after) })
+    const { run, text, properties, conformance } = await check(plain, { log: incident(after) })
     expect({ conformance, properties }).toMatchObject({
       conformance: 'valid',
       properties: [{ verdict: 'invalid', at: `log:${3 * after + 4}` }],
     })
     expect(run.counterexamples[0]).toMatchObject({ trace: { steps: { length: 4 } } })
+    for (const report of [text, pageTrace(run)!.why.join()]) expect(report).toContain('a shortened run of the model')
   })
 
   test('can be turned off, which the report says', async () => {
@@ -218,8 +289,16 @@ describe('machines', () => {
       verdict: 'invalid',
       stuck: { line: 2 },
     })
-    const { text } = await check(account, { log: [deposit, { action: 'Withdraw', choices: { amout: 5 } }] })
-    expect(text).toMatch(/DOES NOT CONFORM[\s\S]*did you mean amount/)
+  })
+
+  test('says which options a choice has, and takes a misspelt label for a mistake of the mapping', async () => {
+    const withdraw = (fields: object) => check(account, { log: [deposit, { action: 'Withdraw', ...fields }] })
+    expect((await withdraw({ choices: { amount: 6 } })).text).toContain('the log has 6, the model allows 1 to 5')
+    expect((await withdraw({ state: { balance: 3 } })).text).toContain('in one of its outcomes')
+    await expect(withdraw({ choices: { amout: 5 } })).rejects.toThrow(/log:2: .*got amout; did you mean amount/)
+    expect(await check(account, { log: [{ action: 'Withdraw', choices: { amount: 1 } }] })).toMatchObject({
+      verdict: 'invalid',
+    })
   })
 
   test('is unknown where a choice is too wide to try, or a value leaves its domain', async () => {
@@ -251,6 +330,14 @@ describe('machines', () => {
       conformance: 'valid',
       verdict: 'invalid',
     })
+  })
+
+  test('names a process without lines, unless it cannot explain the log', async () => {
+    const format = logFormat(queueSuite(true))
+    expect((await check(format, { consumer: job! })).reason).toContain('no line of producer')
+    expect(await check(format, { consumer: job!.toReversed() })).toMatchObject({ verdict: 'invalid' })
+    const advised = logFormat(queueSuite(true), { unlogged: [{ action: 'producer' }] })
+    expect(await check(advised, { consumer: job! })).toMatchObject({ verdict: 'valid' })
   })
 
   test('lets a process run on after its file ends', async () => {

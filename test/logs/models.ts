@@ -107,6 +107,18 @@ export const accountSuite = machineSuite(
   [always('no overdraft', ({ balance }) => balance >= 0)],
 )
 
+const counter = variables(() => ({ count: anyValue<number>(), isOn: anyValue<boolean>() }))
+
+export const counterSuite = machineSuite(
+  counter.machine({
+    name: 'counter',
+    configs: { only: {} },
+    init: () => ({ count: 0, isOn: true }),
+    actions: () => ({ Count: ({ count }) => ({ count: count + 1 }), Idle: () => ({}) }),
+  }),
+  [always('never negative', ({ count }) => count >= 0)],
+)
+
 const queue = variables(() => ({ jobs: anyValue<number>(), done: anyValue<number>() }))
 
 const queueOf = (mayWait: boolean) =>

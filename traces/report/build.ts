@@ -43,6 +43,7 @@ export function reportOf(trace: Trace, memory?: StepTextCache, order: readonly s
     },
     ...(isWitness(trace) ? { isWitness: true } : {}),
     ...(trace.origin.script && { script: trace.origin.script }),
+    ...(trace.origin.by === 'log' && { isFromLog: true }),
     ...(trace.verdict === undefined ? {} : { verdict: trace.verdict }),
     target: escapeInvisible(variantName(trace)),
     about: texts(aboutPhrases(trace, limit)),

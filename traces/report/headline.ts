@@ -9,8 +9,15 @@ import type { Report } from './report.js'
 
 const LENGTH_MAX = 200
 
+const LOG_HEADLINES = {
+  followed: 'The log is a run of the model',
+  impossible: 'The log does not conform after these steps',
+  undecided: 'There is no verdict on the log',
+}
+
 /** Returns a one-sentence description of the violation, or `undefined` if only the property's name describes it. */
 export function reportHeadline(report: Report): string | undefined {
+  if (report.isFromLog && report.script !== undefined) return LOG_HEADLINES[report.script]
   const { script = 'followed' } = report
   if (script !== 'followed') return `The script ‘${propertyTitle(report.property)}’ ${SCRIPT_WORDS[script].verdict}`
   if (report.verdict === 'holds') return report.isWitness && `This can happen: ${propertyTitle(report.property)}`

@@ -21,6 +21,8 @@ export interface Report {
   readonly isWitness?: true
   /** Present for the run of a script. */
   readonly script?: ScriptEnd
+  /** Set if the steps were matched with the log of a real system. */
+  readonly isFromLog?: true
   /** Whether the steps violate the property; a manual run may not. `unknown`: they make no progress. Default: `violated`. */
   readonly verdict?: 'violated' | 'holds' | 'unknown'
   /** If the steps do not violate the property: whether it was judged on them. A trace file does not record that. */

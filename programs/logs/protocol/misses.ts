@@ -2,7 +2,7 @@
 import { partialEventText } from '../../../explore/scripts/index.js'
 import { KINDS } from '../../../kernel/base/events/index.js'
 import { EVENT } from '../../../kernel/index.js'
-import { type Line, locationOf } from '../lines.js'
+import { type Line, locationOf, type StepFields } from '../lines.js'
 import type { MatchState, Miss, PathEntry } from '../space.js'
 import type { LineDifference } from '../values.js'
 import type { Offer, ProtocolStep, ProtocolSteps } from './steps.js'
@@ -26,7 +26,8 @@ export function missesOf(
   const others = steps.offers(state, node, fields.type === undefined ? {} : { type: fields.type })
   return [...fitting.take(OFFERS_MAX), ...others.take(OFFERS_MAX)].flatMap((offer) => {
     const [step, differences] = [offerText(steps, offer, true), [] as LineDifference[]]
-    if (!steps.fitsEvent(offer, fields, differences)) return { step, differences }
+    if (!steps.fitsEvent(offer, fields, differences))
+      return { step, differences, isUnrelated: isUnrelated(fields, differences) }
     return steps.reactionsTo(state, offer).map((id) => {
       const found: LineDifference[] = []
       steps.fitsEffects(state[node]!, id, fields, mayBeIncomplete, found)
@@ -34,6 +35,15 @@ export function missesOf(
       return { step: choice === null ? step : `${step} with the choice '${choice}'`, differences: found }
     })
   })
+}
+
+/** Tells another step from the one that the line means but gets wrong. A lossy network keeps many old messages in flight. */
+function isUnrelated({ message = {} }: StepFields, differences: readonly LineDifference[]): boolean {
+  if (differences.some(({ path, model }) => !path.includes('.') && model === undefined)) return true
+  const differing = new Set(differences.flatMap(({ path }) => /^message\.([^.[]+)/.exec(path)?.[1] ?? []))
+  if (differences.some(({ path }) => path === 'from')) return differing.size > 0
+  const logged = Object.keys(message).filter((name) => name !== 'type')
+  return !differing.has('type') && differing.size > Math.max(1, logged.length / 2)
 }
 
 export function findLineObstacle(
@@ -75,5 +85,6 @@ export function findLineObstacle(
       .sends.some((each) => steps.system.messages.receiverOf(each) === node && fits(each))
   if (fields.message !== undefined && path.some(isSent))
     return `Such a message was sent, but ${cluster.fifo ? 'a later one has overtaken it on an ordered link, or ' : ''}it can no longer arrive.`
-  return offers().next().done ? `No such message to ${id} is in flight.` : undefined
+  const isDelivery = (type ?? fields.from ?? fields.message) !== undefined
+  return isDelivery || offers().next().done ? `No such message to ${id} is in flight.` : undefined
 }

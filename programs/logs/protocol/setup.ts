@@ -6,13 +6,10 @@ import { buildCluster, FLAG, isBound } from '../../../kernel/system/index.js'
 import { TIME_MAX } from '../../../kernel/system/time/index.js'
 import type { LogStart } from '../../../properties/kinds/logs/index.js'
 import { expectKnownName, type Line, lineError, type StepFields } from '../lines.js'
+import type { SpaceSettings } from '../space.js'
 import { assignLanes, isInvocation, type OperationLanes } from './clients.js'
 
-/** The options of a format, with those that are functions applied to the log. */
-export interface ProtocolSettings {
-  readonly config: string | object | undefined
-  readonly unlogged: readonly StepFields[]
-  readonly complete: boolean
+export interface ProtocolSettings extends SpaceSettings {
   readonly workload: readonly (readonly object[])[] | undefined
   readonly start: LogStart | undefined
 }

@@ -18,7 +18,7 @@ import {
   type Replay,
   type SearchTurn,
 } from '../space.js'
-import { isWhole } from '../values.js'
+import { hasValue, isWhole } from '../values.js'
 import { isInvocation } from './clients.js'
 import { findLineObstacle, missesOf, offerText } from './misses.js'
 import { ProtocolReplay } from './replay.js'
@@ -29,10 +29,15 @@ const ANY_STEP: StepFields = {}
 const JUMP: StepFields = { type: 'clock' }
 const TICK: ProtocolStep = { kind: EVENT.tick, node: -1, operand: 0, way: 0, reaction: -1 }
 
+function addOnce(nodes: number[], node: number): void {
+  if (!nodes.includes(node)) nodes.push(node)
+}
+
 export class ProtocolSpace implements LogSpace<ProtocolStep> {
   readonly system: System
   readonly initial: readonly MatchState[]
   readonly start: State
+  readonly absent: readonly string[]
   /** Why a node may have taken operations that the log does not have. */
   unknownOperations: string | undefined
   readonly #setup: ProtocolSetup
@@ -47,6 +52,8 @@ export class ProtocolSpace implements LogSpace<ProtocolStep> {
   readonly #delaying: readonly StepFields[]
   /** By line without a time: that of the next line which has one. */
   readonly #deadlines = new Map<Line, number>()
+  /** By node, the latest question to `#isSettled`, and its answer. */
+  readonly #lastSettled: { line: Line; local: number; inbox: number; isSettled: boolean }[] = []
 
   constructor(
     protocol: AnyProtocol,
@@ -71,6 +78,9 @@ export class ProtocolSpace implements LogSpace<ProtocolStep> {
     ])
     const writers = sequences.map((lines) => new Set(lines.map(({ fields }) => fields.node)))
     this.#sequencesOf = nodes.map(({ id }) => [...sequences.keys()].filter((i) => writers[i]!.has(id)))
+    const isNamed = ({ id, role }: (typeof nodes)[number]): boolean =>
+      writers.some((ids) => ids.has(id)) || settings.unlogged.some(({ node }) => node === id || node === role)
+    this.absent = settings.complete ? [] : nodes.filter((node) => !isNamed(node)).map(({ id }) => id)
     for (const lines of clock === null ? [] : sequences)
       lines.reduceRight((next, line) => line.fields.time ?? (this.#deadlines.set(line, next) && next), Infinity)
   }
@@ -80,13 +90,24 @@ export class ProtocolSpace implements LogSpace<ProtocolStep> {
     return failure === undefined ? this.unknownOperations : failedStepText(failure)
   }
 
+  /** The sender identifies a message only on an ordered link. */
+  namesEvent({ fields: { type = 'deliver', from, message, timer, operation, choice } }: Line): boolean {
+    return (
+      type !== 'deliver' ||
+      hasValue({ message, timer, operation, choice, from: this.system.cluster.fifo ? from : undefined })
+    )
+  }
+
   #nodeOf({ fields }: Line): number {
     return this.#steps.ids.indexOf(fields.node!)
   }
 
   #patternsOf(node: number, heads: NextLines): readonly StepFields[] {
     const own = this.#sequencesOf[node]!
-    const hasEnded = !this.settings.complete && own.length > 0 && own.every((i) => heads[i] === undefined)
+    const hasEnded =
+      own.length === 0
+        ? this.settings.freesAbsent && this.absent.includes(this.#steps.ids[node]!)
+        : !this.settings.complete && own.every((i) => heads[i] === undefined)
     return hasEnded ? [...this.#free, ...this.#unlogged[node]!] : this.#unlogged[node]!
   }
 
@@ -125,50 +146,62 @@ export class ProtocolSpace implements LogSpace<ProtocolStep> {
     open: readonly number[],
     urgent: readonly number[],
   ): SearchTurn<ProtocolStep> {
-    const awaited: (readonly number[])[] = []
-    const awaitedBy = (node: number): readonly number[] => [
-      ...this.#patternsOf(node, heads).flatMap((pattern) => this.#sourcesOf(pattern)),
-      ...this.#sequencesOf[node]!.filter((i) => open.includes(i)).flatMap((i) => {
-        const writer = this.#nodeOf(heads[i]!)
-        return writer !== node ? [writer] : this.#isSettled(state, heads[i]!) ? [] : this.#sourcesOf(heads[i]!.fields)
-      }),
-    ]
-    const findNodes = (): Set<number> => {
-      let best: Set<number> | undefined
-      for (const i of urgent) {
-        const nodes = new Set([this.#nodeOf(heads[i]!)])
-        for (const node of nodes) {
-          awaited[node] ??= awaitedBy(node)
-          for (const other of awaited[node]) nodes.add(other)
-        }
-        if (best === undefined || nodes.size < best.size) best = nodes
-        if (best.size === 1) break
-      }
-      return best!
-    }
     // A single sequence needs the set only for its unlogged steps, which most positions never get to.
-    const nodes = open.length === 1 ? undefined : findNodes()
+    const nodes = open.length === 1 ? undefined : this.#stubbornSet(state, heads, open, urgent)
     return {
-      sequences: nodes === undefined ? open : open.filter((i) => nodes.has(this.#nodeOf(heads[i]!))),
-      unlogged: () => this.#unloggedMoves(state, heads, [...(nodes ?? findNodes())]),
+      sequences: nodes === undefined ? open : open.filter((i) => nodes.includes(this.#nodeOf(heads[i]!))),
+      unlogged: () => this.#unloggedMoves(state, heads, nodes ?? this.#stubbornSet(state, heads, open, urgent)),
     }
   }
 
-  /** The nodes whose steps may enable one that fits. An unlogged client may be waiting for any of them. */
-  #sourcesOf(fields: StepFields): readonly number[] {
+  /** The smallest of the sets that begin with an urgent line. This runs for every line of a log with several files. */
+  #stubbornSet(state: MatchState, heads: NextLines, open: readonly number[], urgent: readonly number[]): number[] {
+    let best: number[] | undefined
+    for (const first of urgent) {
+      const nodes = [this.#nodeOf(heads[first]!)]
+      for (let at = 0; at < nodes.length && nodes.length < (best?.length ?? Infinity); at++) {
+        const node = nodes[at]!
+        for (const pattern of this.#patternsOf(node, heads)) this.#addSources(nodes, pattern)
+        for (const i of this.#sequencesOf[node]!) {
+          if (!open.includes(i)) continue
+          const writer = this.#nodeOf(heads[i]!)
+          if (writer !== node) addOnce(nodes, writer)
+          else if (!this.#isSettled(state, node, heads[i]!)) this.#addSources(nodes, heads[i]!.fields)
+        }
+      }
+      if (nodes.length < (best?.length ?? Infinity)) best = nodes
+      if (best!.length === 1) break
+    }
+    return best!
+  }
+
+  /** Adds the nodes whose steps may enable one that fits. An unlogged client may be waiting for any of them. */
+  #addSources(nodes: number[], fields: StepFields): void {
     const { type, from, timer } = fields
-    if (this.#setup.lanes.logged.has(fields.operation) || timer !== undefined) return []
-    if (type !== undefined && type !== 'deliver' && type !== 'invoke') return []
-    return from === undefined ? this.#nodes : [this.#steps.ids.indexOf(from)]
+    if (this.#setup.lanes.logged.has(fields.operation) || timer !== undefined) return
+    if (type !== undefined && type !== 'deliver' && type !== 'invoke') return
+    if (from !== undefined) addOnce(nodes, this.#steps.ids.indexOf(from))
+    else for (const node of this.#nodes) addOnce(nodes, node)
   }
 
   /** Whether the message of a line is in flight, and nothing that its sender does next could stand in for it. */
-  #isSettled(state: MatchState, line: Line): boolean {
-    const [steps, { fields }] = [this.#steps, line]
-    if (fields.from === undefined) return false
+  #isSettled(state: MatchState, node: number, line: Line): boolean {
+    if (line.fields.from === undefined) return false
+    // A line waits through many steps of other nodes, which mostly change neither its node nor that node's inbox.
+    const local = state[node]!
+    const inbox = state[this.#nodes.length + node]!
+    const last = this.#lastSettled[node]
+    if (last?.line === line && last.local === local && last.inbox === inbox) return last.isSettled
+    const isSettled = this.#hasOwnMessage(state, node, line)
+    this.#lastSettled[node] = { line, local, inbox, isSettled }
+    return isSettled
+  }
+
+  #hasOwnMessage(state: MatchState, node: number, { fields }: Line): boolean {
+    const steps = this.#steps
     const spellsOut = (envelope: number): boolean => isWhole(fields.message, this.system.messages.bodyOf(envelope))
     return steps
-      .offers(state, this.#nodeOf(line), fields)
+      .offers(state, node, fields)
       .some(
         (offer) => steps.fitsEvent(offer, fields) && !steps.network.hasRivals(offer.operand, spellsOut(offer.operand)),
       )

@@ -119,7 +119,7 @@ interface SharedOptions<Line, Config> {
   readonly line?: (record: LogRecord, file: string) => Line | string
   /** What is known to be in order: the lines of each `file` (the default), or only those of each `node`. */
   readonly ordered?: 'file' | 'node'
-  /** States that no node took a step after its last line. Default: such a node runs on freely, as if its file was cut. */
+  /** States that no node took a step after its last line, or without having any. Default: its file may be cut or missing. */
   readonly complete?: boolean
   /** The name of a configuration, or fields that replace those of the first. */
   readonly config?: FromLines<Line, string | Partial<Config>>
@@ -148,16 +148,24 @@ export interface LogOptions<Types extends ModelTypes = ErasedTypes>
   readonly start?: FromLines<LogLine<Types>, LogStart<Types>>
 }
 
-export interface MachineLogOptions<Config = object, State = object, Start = object>
-  extends SharedOptions<MachineLogLine<State>, Config> {
+interface MachineTypes {
+  readonly config: unknown
+  readonly state: unknown
+  readonly start: unknown
+}
+
+type MachineTypesOf<M> =
+  M extends Machine<infer C, infer V>
+    ? { readonly config: C; readonly state: Reading<V>; readonly start: Next<V> }
+    : Record<keyof MachineTypes, object>
+
+export interface MachineLogOptions<Types extends MachineTypes>
+  extends SharedOptions<MachineLogLine<Types['state']>, Types['config']> {
   /** The steps that may happen without a line. Default: none. */
   readonly unlogged?: readonly LoggedAction[]
   /** For a log that begins in mid-run: the variables that differ from `init`. */
-  readonly start?: FromLines<MachineLogLine<State>, { readonly state: Start }>
+  readonly start?: FromLines<MachineLogLine<Types['state']>, { readonly state: Types['start'] }>
 }
-
-type MachineOptionsOf<M> =
-  M extends Machine<infer C, infer V> ? MachineLogOptions<C, Reading<V>, Next<V>> : MachineLogOptions
 
 export interface LogFormat {
   readonly kind: 'log format'
@@ -176,7 +184,10 @@ export interface LogFormat {
  *       unlogged: [{ type: 'timeout' }],
  *     })
  */
-export function logFormat<Model>(suite: MachineSuite<Model>, options?: NoInfer<MachineOptionsOf<Model>>): LogFormat
+export function logFormat<Model>(
+  suite: MachineSuite<Model>,
+  options?: NoInfer<MachineLogOptions<MachineTypesOf<Model>>>,
+): LogFormat
 export function logFormat<Model>(suite: Suite<Model>, options?: NoInfer<LogOptions<TypesOf<Model>>>): LogFormat
 export function logFormat(suite: Suite | MachineSuite, options: object = {}): LogFormat {
   return { kind: 'log format', suite, options }
