@@ -23,7 +23,7 @@ import type { AnyMachine } from '../machine.js'
 import { MirroredView } from '../mirrored-view.js'
 import { OUTCOMES_MAX } from '../outcomes.js'
 import { firstOption, lastOption, randomPicker } from '../pickers.js'
-import { isOutcome } from './step-action.js'
+import { isAtOtherLabel, isOutcome } from './step-action.js'
 
 /** The parts of a `MachineSystem` that say what can happen. */
 interface SystemWithProcesses {
@@ -81,13 +81,15 @@ export class DeadlockFinder {
       return { view, calls: new GuardedCalls(view, guards) }
     })
     this.#prepared.view.mirror(variables)
-    return this.#findWaiting()
+    return this.#findWaiting(variables)
   }
 
   /** Most states are settled by the first action that is enabled, so the costly questions come last. */
-  #findWaiting(): WaitingProcess[] {
+  #findWaiting(shown: object): WaitingProcess[] {
     const choosing: ActionInstance[] = []
     for (const action of this.#steps) {
+      // That is true of nearly all steps, and a guarded call of each would take most of a search.
+      if (callUnguarded(() => isAtOtherLabel(action.step, shown))) continue
       let hasChosen = false
       const noting: Picker = (label, options) => {
         hasChosen = true

@@ -47,6 +47,14 @@ const GENERATED = Symbol.for('faultline.generated-action')
 export const generatedActionOf = (action: ErasedStep): GeneratedAction | undefined =>
   (action as { [GENERATED]?: GeneratedAction })[GENERATED]
 
+/** Whether an action is a step of a process that is at another label. It reads only what the action itself reads first. */
+export function isAtOtherLabel(action: ErasedStep, variables: object): boolean {
+  const generated = generatedActionOf(action)
+  if (generated?.index === undefined) return false
+  const { process, self, index } = generated
+  return (variables as StateVariables)[LABEL_VARIABLE]!.get(self) !== process.positions[index]!.label
+}
+
 export class ProcessActions {
   /** A system shows all of its states through the same few objects. */
   readonly #states = new WeakMap<StateVariables, object>()
