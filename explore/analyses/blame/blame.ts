@@ -20,7 +20,7 @@ import { findScenarioChange } from '../rechecks/scenario.js'
 import { type CleanSearch, type FailingDesign, isTrace } from './failure.js'
 import { stepNamesOf } from './ingredients.js'
 
-export interface Repair extends CleanSearch {
+export interface SufficientChange extends CleanSearch {
   readonly change: DesignChange
   /** The title of a goal that the design meets only without this change. The change may then just stop it from working. */
   readonly loses?: string
@@ -28,7 +28,7 @@ export interface Repair extends CleanSearch {
 
 export interface BlameResult {
   /** Each of these alone prevents every failing run that was found, and its search found no other. */
-  readonly repairs: readonly Repair[]
+  readonly repairs: readonly SufficientChange[]
   /** A run of the unchanged design, found with a change that prevents the counterexample. Only if there is no repair. */
   readonly other?: { readonly change: DesignChange; readonly trace: Trace }
   readonly searches: number
@@ -56,7 +56,7 @@ export function findBlame(failure: FailingDesign, { base, triesSettings }: Blame
     () =>
       triesSettings ? withSettingsChanged(protocol, failure.system.cluster.config).filter(keepsScenario(failure)) : [],
   ]
-  let repairs: (ChangedDesign & Repair)[] = []
+  let repairs: (ChangedDesign & SufficientChange)[] = []
   /** They are reported only if nothing better is known. */
   const lossy: typeof repairs = []
   const others: NonNullable<BlameResult['other']>[] = []
