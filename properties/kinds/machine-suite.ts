@@ -8,6 +8,7 @@ import { fileCalling } from './caller.js'
 import { withConfigNames } from './conditions.js'
 import { isDeadlockProperty, missingDeadlockProperty } from './deadlock/index.js'
 import { configsNamedBy } from './expectation.js'
+import type { MachineOutline } from './logs/outline.js'
 import type { LivenessProperty, Property, ScriptProperty, StateProperty, StepProperty } from './property-types.js'
 import type { SuiteOptions } from './suite-types.js'
 
@@ -18,7 +19,7 @@ export type MachineProperty<View> =
   | LivenessProperty<View>
   | ScriptProperty<View>
 
-export interface MachineSuite<_Machine = unknown> {
+export interface MachineSuite<_Types = unknown> {
   readonly machine: AnyMachine
   readonly properties: readonly MachineProperty<never>[]
   /** The configurations in which only a proof counts as a pass. */
@@ -54,7 +55,7 @@ export function machineSuite<C extends object, V extends Variables>(
   machine: Machine<C, V>,
   properties: readonly Property<MachineView<Machine<C, V>>>[],
   options: Pick<SuiteOptions<never>, 'proved' | 'accepted'> = {},
-): MachineSuite<Machine<C, V>> {
+): MachineSuite<MachineOutline<Machine<C, V>>> {
   const { name, definition } = machine
   new Declaration(machineSuite).checkOptions(`${name}: machineSuite`, options, ['proved', 'accepted'])
   const configs = Object.keys(definition.configs)

@@ -4,7 +4,7 @@
  */
 import type { Func } from '../../../kernel/machine/index.js'
 import { transactionCommitSpec, twoPhaseCommitSpec } from '../../../models/specs/index.js'
-import { type MachineSuite, machineSuite } from '../../kinds/machine-suite.js'
+import { machineSuite } from '../../kinds/machine-suite.js'
 import { always, sometimes } from '../../kinds/property.js'
 import type { Property } from '../../kinds/property-types.js'
 
@@ -32,13 +32,9 @@ const allAbort: Property<View> = sometimes(
   (view) => managersIn(view, 'aborted').length === view.rmState.keys.length,
 )
 
-export const transactionCommitSpecSuite: MachineSuite = machineSuite(transactionCommitSpec, [
-  consistent,
-  allCommit,
-  allAbort,
-])
+export const transactionCommitSpecSuite = machineSuite(transactionCommitSpec, [consistent, allCommit, allAbort])
 
-export const twoPhaseCommitSpecSuite: MachineSuite = machineSuite(twoPhaseCommitSpec, [
+export const twoPhaseCommitSpecSuite = machineSuite(twoPhaseCommitSpec, [
   consistent,
   always(
     'what the transaction manager decided, its resource managers obey',

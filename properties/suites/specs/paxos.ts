@@ -1,7 +1,7 @@
 /** Properties of Paxos. Source: Lamport, "Paxos Made Simple" (2001), section 2; the TLA+ module Paxos. */
 import { type PaxosSpecView, paxosSpec } from '../../../models/specs/index.js'
 import { majorities, paxosConstants } from '../../../models/specs/paxos.js'
-import { type MachineSuite, machineSuite } from '../../kinds/machine-suite.js'
+import { machineSuite } from '../../kinds/machine-suite.js'
 import { always, sometimes } from '../../kinds/property.js'
 
 /** The values for which some ballot has the votes of a majority. */
@@ -13,7 +13,7 @@ function chosen({ msgs, config }: PaxosSpecView): string[] {
   )
 }
 
-export const paxosSpecSuite: MachineSuite = machineSuite(paxosSpec, [
+export const paxosSpecSuite = machineSuite(paxosSpec, [
   always('at most one value is chosen', (view) => chosen(view).length <= 1, {
     explain: (view) => `${chosen(view).join(' and ')} are both chosen.`,
   }),

@@ -13,7 +13,6 @@ import { operationsOf, UNWRITTEN } from '../../../models/specs/register-client.j
 import { always, sometimes } from '../../kinds/property.js'
 import type { Property } from '../../kinds/property-types.js'
 import { suite } from '../../kinds/suite.js'
-import type { Suite } from '../../kinds/suite-types.js'
 import { historyOfThreads, isAtomic } from './tester-history.js'
 
 interface TesterView {
@@ -50,7 +49,7 @@ const readsB: Property<TesterView> = sometimes(
   { title: 'a read returns the value of the second put' },
 )
 
-export const singleCopyRegisterSuite: Suite = suite(singleCopyRegister, [
+export const singleCopyRegisterSuite = suite(singleCopyRegister, [
   always<ViewOf<typeof singleCopyRegister>>(atomic.name, isLinearizable, {
     explain,
     refuted: ({ servers, clients }) => {
@@ -62,9 +61,9 @@ export const singleCopyRegisterSuite: Suite = suite(singleCopyRegister, [
   readsB,
 ])
 
-export const abdRegisterSuite: Suite = suite(abdRegister, [atomic, readsA, readsB])
+export const abdRegisterSuite = suite(abdRegister, [atomic, readsA, readsB])
 
-export const paxosRegisterSuite: Suite = suite(paxosRegister, [atomic, someRead, readsA, readsB])
+export const paxosRegisterSuite = suite(paxosRegister, [atomic, someRead, readsA, readsB])
 
 type PingPongView = ViewOf<typeof pingPong>
 
@@ -83,5 +82,5 @@ const bothReachMax = sometimes<PingPongView>(
   { title: 'both counters reach the maximum' },
 )
 
-export const pingPongSuite: Suite = suite(pingPong, [countsDifferByOne, bothReachMax])
-export const lossyPingPongSuite: Suite = suite(lossyPingPong, [countsDifferByOne, bothReachMax])
+export const pingPongSuite = suite(pingPong, [countsDifferByOne, bothReachMax])
+export const lossyPingPongSuite = suite(lossyPingPong, [countsDifferByOne, bothReachMax])

@@ -1,14 +1,14 @@
 /** Properties of token-ring termination detection. Source: Dijkstra, EWD840, and the invariant that it derives. */
 import { type TerminationDetectionView, terminationDetectionSpec } from '../../../models/specs/index.js'
 import { leadsTo } from '../../kinds/liveness.js'
-import { type MachineSuite, machineSuite } from '../../kinds/machine-suite.js'
+import { machineSuite } from '../../kinds/machine-suite.js'
 import { always, sometimes } from '../../kinds/property.js'
 
 const isDetected = ({ tokenAt, token, colour, active }: TerminationDetectionView) =>
   tokenAt === 0 && token === 'white' && colour.get(0) === 'white' && !active.get(0)
 const isTerminated = ({ active }: TerminationDetectionView) => active.keys.every((node) => !active.get(node))
 
-export const terminationDetectionSpecSuite: MachineSuite = machineSuite(terminationDetectionSpec, [
+export const terminationDetectionSpecSuite = machineSuite(terminationDetectionSpec, [
   always('termination that is detected is there', (view) => !isDetected(view) || isTerminated(view), {
     title: 'termination is detected only after all nodes have terminated',
   }),
