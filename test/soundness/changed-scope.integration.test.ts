@@ -70,7 +70,11 @@ test('a handler that throws only elsewhere is no refactoring', async () => {
     if (value > 100) throw new Error('too large')
     return value
   })
-  await expect(search(throwing)).rejects.toThrow('too large')
+  expect(await search(throwing)).toMatchObject({
+    verdict: 'invalid',
+    config: 'large',
+    traces: [{ property: { name: 'no exceptions' } }],
+  })
 })
 
 test('the verdict is unknown if steps differ only where a violation is expected', async () => {

@@ -13,6 +13,7 @@ export const FAULT_LISTS: Readonly<Record<string, readonly [count: number, reaso
   'explore/random/guided/phases.ts': [1, 'any other fault is drawn'],
   'programs/simulation/lock/facts.ts': [1, 'an observer sees every stop as a crash'],
   'programs/simulation/serial/observed-outcome.ts': [1, 'any other fault is assumed to have occurred'],
+  'properties/kinds/logs/format.ts': [1, 'only types the lines of a mapping'],
   'runner/check/phases/liveness.ts': [1, 'any other fault stays in the search'],
   'runner/check/wording/unchecked.ts': [1, 'selects the faults to suggest'],
   'traces/render/needs.ts': [1, 'any other fault has a default wording'],

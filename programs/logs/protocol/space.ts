@@ -4,7 +4,7 @@
  *
  * Source: Valmari, "Stubborn Sets for Reduced State Space Generation" (1989).
  */
-import { KINDS } from '../../../kernel/base/events/index.js'
+import { type EventDefinition, KINDS } from '../../../kernel/base/events/index.js'
 import { type AnyProtocol, EVENT, type State, type System } from '../../../kernel/index.js'
 import type { Line, StepFields } from '../lines.js'
 import {
@@ -32,6 +32,10 @@ const TICK: ProtocolStep = { kind: EVENT.tick, node: -1, operand: 0, way: 0, rea
 function addOnce(nodes: number[], node: number): void {
   if (!nodes.includes(node)) nodes.push(node)
 }
+
+/** Messages do not age at a node with one of these flags. */
+const togglesAging = ({ node }: EventDefinition): boolean =>
+  node?.effect.type === 'toggle' && (node.effect.flag === 'paused' || node.effect.flag === 'slow')
 
 export class ProtocolSpace implements LogSpace<ProtocolStep> {
   readonly system: System
@@ -66,15 +70,15 @@ export class ProtocolSpace implements LogSpace<ProtocolStep> {
     this.start = this.#setup.start
     this.initial = [this.#steps.initial]
     const { nodes, clock } = this.system.cluster
-    const faults = this.system.nodeEvents.map(({ kind }) => KINDS[kind]!.type)
-    const among = (...types: string[]) =>
-      types.filter((type) => faults.includes(type as never)).map((type) => ({ type }) as StepFields)
+    const kinds = this.system.nodeEvents.map(({ kind }) => KINDS[kind]!)
+    const stepsThat = (isWanted: (kind: EventDefinition) => boolean): StepFields[] =>
+      [...new Set(kinds.filter(isWanted).map(({ type }) => type))].map((type) => ({ type }) as StepFields)
     this.#nodes = [...nodes.keys()]
-    this.#delaying = this.#steps.network.boundsDelays ? among('pause', 'slow') : []
-    this.#free = [ANY_STEP, ...among('crash', 'restart', 'wipe', 'resume')]
+    this.#delaying = this.#steps.network.boundsDelays ? stepsThat((kind) => kind.isFault && togglesAging(kind)) : []
+    this.#free = [ANY_STEP, ...stepsThat(({ erasesState, isRecovery }) => erasesState || isRecovery)]
     this.#unlogged = nodes.map(({ id, role }) => [
       ...settings.unlogged.filter(({ node = id }) => node === id || node === role),
-      ...(this.#delaying.length > 0 ? among('resume') : []),
+      ...(this.#delaying.length > 0 ? stepsThat((kind) => kind.isRecovery && togglesAging(kind)) : []),
     ])
     const writers = sequences.map((lines) => new Set(lines.map(({ fields }) => fields.node)))
     this.#sequencesOf = nodes.map(({ id }) => [...sequences.keys()].filter((i) => writers[i]!.has(id)))

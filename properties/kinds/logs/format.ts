@@ -1,7 +1,5 @@
 /** Declares how the log of a program maps to the steps of a model. `programs/logs/` checks such logs. */
-import type { ConfigOf, MessageOf, NodeId, Protocol, Request, StatesOf, TimerOf } from '../../../kernel/index.js'
-import type { Func, Machine } from '../../../kernel/machine/index.js'
-import type { Next, Reading } from '../../../kernel/machine/internal.js'
+import type { NodeId } from '../../../kernel/index.js'
 import type { MachineSuite } from '../machine-suite.js'
 import type { ValuePattern } from '../script-lines.js'
 import type { Suite } from '../suite-types.js'
@@ -25,16 +23,7 @@ interface ErasedTypes {
   readonly config: object
 }
 
-type TypesOf<P> =
-  P extends Protocol<infer V, infer R, infer _Observers>
-    ? {
-        readonly message: MessageOf<V>
-        readonly timer: TimerOf<V>
-        readonly operation: Request<V>
-        readonly state: StatesOf<R>[keyof R]
-        readonly config: ConfigOf<V>
-      }
-    : ErasedTypes
+type TypesOf<Model> = Model extends ModelTypes ? Model : ErasedTypes
 
 /** A collection may also be described by its size, or by one of its elements. */
 type StatePattern<State> = State extends unknown
@@ -42,7 +31,7 @@ type StatePattern<State> = State extends unknown
       readonly [Field in keyof State]?:
         | ValuePattern<State[Field]>
         | (State[Field] extends object ? { readonly $size?: number; readonly $has?: unknown } : never)
-        | (State[Field] extends Func<infer _Key, infer Value, never>
+        | (State[Field] extends { get(key: never): infer Value }
             ? Readonly<Record<string, ValuePattern<Value>>>
             : never)
     }
@@ -151,20 +140,19 @@ export interface LogOptions<Types extends ModelTypes = ErasedTypes>
 interface MachineTypes {
   readonly config: unknown
   readonly state: unknown
-  readonly start: unknown
 }
 
-type MachineTypesOf<M> =
-  M extends Machine<infer C, infer V>
-    ? { readonly config: C; readonly state: Reading<V>; readonly start: Next<V> }
-    : Record<keyof MachineTypes, object>
+type MachineTypesOf<Model> = Model extends MachineTypes ? Model : Record<keyof MachineTypes, object>
 
 export interface MachineLogOptions<Types extends MachineTypes>
   extends SharedOptions<MachineLogLine<Types['state']>, Types['config']> {
   /** The steps that may happen without a line. Default: none. */
   readonly unlogged?: readonly LoggedAction[]
   /** For a log that begins in mid-run: the variables that differ from `init`. */
-  readonly start?: FromLines<MachineLogLine<Types['state']>, { readonly state: Types['start'] }>
+  readonly start?: FromLines<
+    MachineLogLine<Types['state']>,
+    { readonly state: { readonly [Name in keyof Types['state']]?: unknown } }
+  >
 }
 
 export interface LogFormat {
