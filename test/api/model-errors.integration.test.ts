@@ -131,7 +131,7 @@ describe('a machine', () => {
       name: 'chosen',
       configs: { only: {} },
       init: () => ({ n: ANY, sent: [], term: 0 }),
-      actions: () => ({ Slip: ({ n }) => n === 1 && fail() }),
+      actions: () => ({ Slip: ({ n }) => n === 1 && untyped({ n: 7 }) }),
     })
     const { steps } = await failureOf(SEARCHES[search](untyped(machineSuite(chosen, [trivial]))))
     expect(steps).toEqual([expect.stringMatching(/^0 start n 1, /)])

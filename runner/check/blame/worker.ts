@@ -10,7 +10,7 @@ import {
   stepNamesOf,
   type TriggerResult,
 } from '../../../explore/analyses/blame/index.js'
-import { type AnyProtocol, modelKind, System } from '../../../kernel/index.js'
+import { type AnyProtocol, catchModelError, modelKind, System } from '../../../kernel/index.js'
 import { isAssertionsProperty } from '../../../properties/internal.js'
 import { failureKindNamed } from '../../../properties/kinds/failures/index.js'
 import type { Trace } from '../../../traces/index.js'
@@ -29,7 +29,7 @@ export type BlameJob =
   | (FailureJob & { readonly type: 'blame'; readonly triesSettings: boolean })
   | (FailureJob & { readonly type: 'triggers' })
 
-/** Null if the time ran out. */
+/** Null if the time ran out, or the design cannot start. */
 interface BlameAnswers {
   blame: (BlameResult & { readonly takes: readonly string[] }) | null
   triggers: TriggerResult | null
@@ -57,7 +57,11 @@ export async function answerBlameJob(
       ? recordFailures(failureKindNamed(name), design, () => new System(design, setting))
       : { protocol: design, property: suite.properties.find((each) => each.name === name)! }
   const answer = () => {
-    const failure = new FailingDesign({ protocol, setting, trace, judged, goals, effort, shouldStop })
+    const failure = catchModelError(
+      () => new FailingDesign({ protocol, setting, trace, judged, goals, effort, shouldStop }),
+    )
+    // An assertion that fails in `init` leaves no system to search.
+    if (failure instanceof Error) return null
     if (job.type === 'triggers') return findTriggers(failure)
     // The handlers of a copy work on states of their own classes, so those of its original cannot take their place.
     const isVariant = suite.copiedFrom === undefined && protocol.variant !== null

@@ -13,6 +13,7 @@ import {
   summariseScenarios,
 } from '../../../explore/vary/index.js'
 import { isSafety } from '../../../kernel/base/property-kinds/index.js'
+import { ModelError } from '../../../kernel/index.js'
 import { assertionsPlaceholder } from '../../../properties/internal.js'
 import { baseOfProperty, isInheritedByChangedCode } from '../../../properties/kinds/origin/index.js'
 import type { EffectWatch } from '../../change/index.js'
@@ -142,12 +143,12 @@ async function reproduce(
   const plan = { ...oneRun, seed, faults, goal: { ...oneRun.goal, isSurvey: false } }
   if (violated === undefined) {
     // The run in which the model threw is not known, so all are repeated. No property may end them early.
-    const outcome = await checkWorld(
-      { ...varied, properties: [assertionsPlaceholder] },
-      { ...plan, start: 0, runs },
-      false,
-    )
-    return outcome.properties.some(isUnexpected) ? outcome : undefined
+    const repeated = checkWorld({ ...varied, properties: [assertionsPlaceholder] }, { ...plan, start: 0, runs }, false)
+    // A mistake in the model is no violation, and the result of the scenario has its message already.
+    const outcome = await repeated.catch((error: unknown) => {
+      if (!(error instanceof ModelError)) throw error
+    })
+    return outcome?.properties.some(isUnexpected) ? outcome : undefined
   }
   const properties = varied.properties.filter(({ name }) => name === violated.name)
   const outcome = await checkWorld({ ...varied, properties }, { ...plan, start: violated.run! }, false)

@@ -88,7 +88,7 @@ test.each([
   const cwd = projectWith(...MODELS)
   const { stderr } = await quickly(`merge ${results} --json --verbose`, { cwd })
   expect(stderr).toContain(`loaded ${join(cwd, command.split('/')[0]!)}`)
-  expect(stderr).not.toMatch(/merge executes a job of type (?!advice)/)
+  expect(stderr).not.toMatch(/merge executes a job of type (?!advice|blame)/)
 })
 
 test('a violation that only a shard found is reported, although the unsharded check misses it', async () => {

@@ -55,6 +55,7 @@ describe.each(
 )('$name $flag', ({ name, command, flag, destination }) => {
   const required = [
     ...(/[<[]/.test(command.usage) ? ['input.jsonl'] : []),
+    ...(name === 'conform' ? ['input.jsonl'] : []),
     ...('to' in command.options ? ['--to', 'edn'] : []),
     ...('export' in command.options && flag === '--out' ? ['--export', 'svg'] : []),
     ...(name.startsWith('spark') ? ['--master', 'local'] : []),
