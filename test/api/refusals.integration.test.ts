@@ -1,4 +1,4 @@
-/** A huge cluster, and a thrown value that is no `Error`, are reported as mistakes in the model. */
+/** A huge cluster, and a thrown value that is no `Error`, are reported in words. */
 import { Record } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
@@ -77,6 +77,12 @@ describe.each(Object.entries(SEARCHES))('%s', (_, search) => {
     test.each(PARTS)('that the %s throws', async (part, suiteOf) => {
       const enter = (entered: string): void => {
         if (entered === part) throw thrown
+      }
+      if (part === 'handler' || part === 'action') {
+        const { verdict, traces } = await search(suiteOf(enter) as never)
+        expect(verdict).toBe('invalid')
+        expect(traces).toMatchObject([{ property: { name: 'no exceptions' }, why: [expect.stringContaining(text)] }])
+        return
       }
       const outcome = async () => JSON.stringify(await search(suiteOf(enter) as never))
       const report = await outcome().catch((error: Error) => `${error.name}: ${error.message}`)
