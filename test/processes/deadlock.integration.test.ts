@@ -80,6 +80,7 @@ describe('on generated machines', () => {
       })
       const system = new MachineSystem(generated)
       const holds = system.memoised('property', machineSuite(generated, []).properties[0]!.holds)
+      const conditions = system.deadlocks!.listConditions().map((each) => system.memoised('condition', each))
       const states = new Map<string, number[]>()
       const add = (words: Int32Array): void => void states.getOrInsert(words.join(), [...words])
       system.initial(add)
@@ -95,6 +96,8 @@ describe('on generated machines', () => {
         const isStuck = ['a', 'b'].some((id) => ![allowed, 'done'].includes(at.get(id)!))
         answers[canMove ? 'moving' : isStuck ? 'deadlocked' : 'allowed']++
         expect(holds(state), JSON.stringify([steps, waits, system.jsonOf(state)])).toBe(canMove || !isStuck)
+        // A search asks the invariant only where all of these hold.
+        if (!canMove) expect(conditions.map((condition) => condition(state))).toEqual([true, true])
       }
     }
     expect(Math.min(...Object.values(answers))).toBeGreaterThan(20)

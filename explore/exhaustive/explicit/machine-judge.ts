@@ -118,6 +118,11 @@ export class MachineMonitor extends PropertyMonitor<Property> {
     }
   }
 
+  protected override filtersOf(property: Property): readonly (() => RowAnswer)[] {
+    const conditions = isDeadlockProperty(property) ? this.judge.system.deadlocks!.listConditions() : []
+    return conditions.map((condition) => this.model.watchFunction(`property '${property.name}'`, condition, true))
+  }
+
   protected violatesInitially(judge: StepJudge): boolean {
     return this.judge.violatingInitialState(judge) !== undefined
   }

@@ -91,6 +91,11 @@ export abstract class PropertyMonitor<P extends NamedProperty> {
   /** Explains why no reachable state could have violated the property, if that is so. */
   protected abstract vacuityReason(property: P, judged: number): string | undefined
 
+  /** Cheaper functions that all return `SEEN` in a state that decides the property. Its own are asked only where they do. */
+  protected filtersOf(_property: P): readonly (() => RowAnswer)[] {
+    return []
+  }
+
   protected watch(): void {
     for (const progress of this.progresses) {
       const { judge } = progress
@@ -103,7 +108,8 @@ export abstract class PropertyMonitor<P extends NamedProperty> {
       const functions = this.functionsOf(progress)
       // Any conjunct can violate a property, but a `sometimes` needs all conjuncts in one state.
       const watched = isReachability(progress.property) ? [functions] : functions.map((each) => [each])
-      for (const group of watched) if (group.length > 0) this.#watchFor(progress, group)
+      for (const group of watched)
+        if (group.length > 0) this.#watchFor(progress, [...this.filtersOf(progress.property), ...group])
     }
   }
 

@@ -23,7 +23,7 @@ import type { AnyMachine } from '../machine.js'
 import { MirroredView } from '../mirrored-view.js'
 import { OUTCOMES_MAX } from '../outcomes.js'
 import { firstOption, lastOption, randomPicker } from '../pickers.js'
-import { isAtOtherLabel, isOutcome } from './step-action.js'
+import { generatedActionOf, isAtOtherLabel, isOutcome } from './step-action.js'
 
 /** The parts of a `MachineSystem` that say what can happen. */
 interface SystemWithProcesses {
@@ -72,6 +72,26 @@ export class DeadlockFinder {
 
   /** Lists the unfinished processes if the state is a deadlock, and otherwise none. */
   waitingIn(variables: object): WaitingProcess[] {
+    this.#show(variables)
+    return this.#findWaiting(variables)
+  }
+
+  /**
+   * One test for each process, all of which hold in a deadlock. Each reads only what its own process does, so a search that memoises
+   * them separately need not learn every combination of the processes' positions.
+   */
+  listConditions(): ((variables: object) => boolean)[] {
+    const generated = this.#steps.flatMap((action) => {
+      const origin = generatedActionOf(action.step)
+      return origin === undefined ? [] : { action, id: origin.self }
+    })
+    return [...Map.groupBy(generated, ({ id }) => id).values()].map((steps) => (variables) => {
+      this.#show(variables)
+      return !steps.some(({ action }) => this.#changesAtOnce(action, variables, firstOption))
+    })
+  }
+
+  #show(variables: object): void {
     const { machine, config, guards } = this.system
     this.#prepared ??= callUnguarded(() => {
       const view = new MirroredView(
@@ -81,21 +101,24 @@ export class DeadlockFinder {
       return { view, calls: new GuardedCalls(view, guards) }
     })
     this.#prepared.view.mirror(variables)
-    return this.#findWaiting(variables)
+  }
+
+  #changesAtOnce(action: ActionInstance, shown: object, pick: Picker): boolean {
+    // That is true of nearly all steps, and a guarded call of each would take most of a search.
+    if (callUnguarded(() => isAtOtherLabel(action.step, shown))) return false
+    return this.#mayChange(action, (changes) => changes(pick))
   }
 
   /** Most states are settled by the first action that is enabled, so the costly questions come last. */
   #findWaiting(shown: object): WaitingProcess[] {
     const choosing: ActionInstance[] = []
     for (const action of this.#steps) {
-      // That is true of nearly all steps, and a guarded call of each would take most of a search.
-      if (callUnguarded(() => isAtOtherLabel(action.step, shown))) continue
       let hasChosen = false
       const noting: Picker = (label, options) => {
         hasChosen = true
         return firstOption(label, options)
       }
-      if (this.#mayChange(action, (changes) => changes(noting))) return []
+      if (this.#changesAtOnce(action, shown, noting)) return []
       if (hasChosen) choosing.push(action)
     }
     if (choosing.some((action) => this.#mayChange(action, hasDrawnChange)) || !this.#isWithinConstraint()) return []
