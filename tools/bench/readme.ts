@@ -50,15 +50,9 @@ const FIGURES: readonly (readonly [ratios: Spread, work: string, peer: string, s
   [summaryRow('tlc-small', 'CPU time'), 'the same # at small sizes', 'TLC', searchSeconds('tlc-small')],
   [summaryRow('peers-runs', 'fixed cost, to TLC'), 'random runs of the same #: the fixed cost', 'TLC'],
   [summaryRow('peers-runs', 'marginal cost, to TLC'), 'each further run', 'TLC'],
-  [summaryRow('peers-runs', 'marginal cost, to Quint'), 'the same', 'Quint'],
   [summaryRow('peers-bugs', 'until printed, to TLC'), 'the time until a bug is printed, for # bugs', 'TLC'],
-  [summaryRow('peers-bugs', 'until printed, to Quint'), 'the same', 'Quint'],
   [pooledCpuRatios('stateright-full', 'stateright-long'), '# large searches', 'Stateright'],
-  [
-    summaryRow('spin-full', 'CPU time'),
-    'two-phase commit on one thread, where SPIN needs less CPU than Stateright',
-    'SPIN',
-  ],
+  [summaryRow('spin-full', 'CPU time'), 'two-phase commit on one thread', 'SPIN'],
   [
     summaryRow('stateright-small', 'CPU time'),
     '# small searches, where start-up dominates',

@@ -5,7 +5,7 @@ import { markdown } from '../results.js'
 import { cpuAfter, splitCosts, tablesOf } from './simulators.js'
 import { keyOfItf } from './twins.js'
 
-test("the README's table gets the ratios to each peer, losses included", () => {
+test("the README's table gets the ratios to TLC, losses included", () => {
   const figures = [
     [2, 4, 1],
     [2, 1, 6],
@@ -15,7 +15,7 @@ test("the README's table gets the ratios to each peer, losses included", () => {
     .join('\n\n')
   const readme = readFileSync(new URL('../../../README.md', import.meta.url), 'utf8')
   expect(withFigures(readme, (name) => (name === 'peers-bugs' ? section : ''))).toContain(
-    'for 2 bugs | TLC | 0.5 to 3 | 1.8 |\n| the same | Quint | 0.25 to 6 | 3.1 |\n',
+    'for 2 bugs | TLC | 0.5 to 3 | 1.8 |\n',
   )
 })
 
