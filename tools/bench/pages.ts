@@ -8,6 +8,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { formatTrace } from '../../traces/index.js'
+import { sampleLoadInPause } from './load.js'
 import { longTrace } from './long-trace.js'
 import { median } from './measure.js'
 import { COMMAND } from './paths.js'
@@ -114,6 +115,8 @@ async function measureInBrowser(executablePath: string, file: string, rounds: nu
     return { versions: [`Chromium ${browser.version()}`], rows }
   } finally {
     await browser.close()
+    // A browser's processes outlive their parents, and so count as others.
+    await sampleLoadInPause()
   }
 }
 
