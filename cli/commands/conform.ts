@@ -8,7 +8,6 @@ import {
   pageTrace,
   runConform,
 } from '../../programs/logs/index.js'
-import { limitHeapGrowth } from '../../programs/shared/index.js'
 import { DEFAULT_TRACE_FOLDER } from '../../runner/counterexamples/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { exitCodeOf, warn, writeText } from '../../runner/platform/index.js'
@@ -26,7 +25,6 @@ export async function conformCommand(
   setFlagsFromString('--semi-space-growth-factor=1')
   // Each collection of so small a generation is too short to repay the waking of other threads.
   setFlagsFromString('--no-parallel-scavenge')
-  limitHeapGrowth()
   const run = await runConform(format, logs, { out: DEFAULT_TRACE_FOLDER, ...flags })
   const page = flags.html === undefined ? '' : await writePage(flags.html, pageTrace(run))
   if (flags.json) printJson(run.output, flags)

@@ -1,6 +1,6 @@
 /**
  * Makes V8 collect garbage sooner. By default it lets a heap grow to four times its live size, in every worker thread.
- * A long check of a program keeps discarding large input trees, and that of a log its states, so most of its memory would be garbage.
+ * A long check of a program keeps discarding large input trees, so most of its memory would be garbage.
  */
 import { setFlagsFromString } from 'node:v8'
 
