@@ -70,6 +70,8 @@ export async function benchPlayground(): Promise<void> {
     )
     const size = `All files up to the first diagram take ${Math.round(bytes / 1000)} kB with gzip.`
     table(`${size} ${ABOUT}`, HEADER, rows)
+    // A browser's processes outlive their parents, and so count as others.
+    await sampleLoadInPause()
     writeSection({
       name: 'playground',
       title: 'The playground',
