@@ -3,7 +3,7 @@
 import { evidenceOf } from '../../explore/index.js'
 import { isHistoryProperty } from '../../kernel/base/property-kinds/index.js'
 import type { AnyProperty } from '../../properties/index.js'
-import { assertionsPlaceholder } from '../../properties/internal.js'
+import { assertionsPlaceholder, exceptionsPlaceholder } from '../../properties/internal.js'
 import type { TargetOutcome } from '../../runner/check/index.js'
 import { failedWorldText, worldCommand, worldLimitLines } from '../../runner/check/wording/index.js'
 import type { ExhaustOutcome } from '../../runner/exhaust/index.js'
@@ -16,9 +16,13 @@ import { type MachinePage, type Report, reportOf, SPACE_PAGE_VERSION } from '../
 
 /** Finds the property that a counterexample of `target` violates. */
 export const violatedProperty = (target: Target, name: string): AnyProperty | undefined =>
-  [...target.properties, ...(target.notSampled ?? []), ...(target.scripts ?? []), assertionsPlaceholder].find(
-    (each) => each.name === name,
-  )
+  [
+    ...target.properties,
+    ...(target.notSampled ?? []),
+    ...(target.scripts ?? []),
+    assertionsPlaceholder,
+    exceptionsPlaceholder,
+  ].find((each) => each.name === name)
 
 /** What the terminal says about a failure in a generated world, or with raised bounds. Empty for any other outcome. */
 export function scopeNotes(outcome: TargetOutcome | ExhaustOutcome): Note[] {

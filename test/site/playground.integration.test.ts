@@ -127,8 +127,6 @@ describe('a mistake', { tags: ['long'] }, () => {
     ['send(', modelWith({ step: "if (state.tickets > 0) send('desk', { type: 'book' })" })],
     ['random()', modelWith({ top: 'const { random } = Math', step: 'random()' })],
     ['.size', modelWith({ holds: '!(desk.log.toSeq().filter((entry) => entry !== "").size > 0)' })],
-    ['.length', modelWith({ step: 'state.log.first()!.length' })],
-    ['self', modelWith({ step: "if (self === 'desk1') return next(state)" })],
     ['levle', machineWith('!(s.levle > 1)')],
   ])('gets the error of the command line: %s (%#)', async (text, source) => {
     const [cwd, file] = [folder(), /\w+\.ts/.exec(source)![0]]
@@ -140,6 +138,22 @@ describe('a mistake', { tags: ['long'] }, () => {
     expect(report).toBe(expected.stderr)
     expect(await page.locator('.cm-line:has(.cm-lintRange-error)').textContent()).toContain(text)
     expect((await press(page, 'Check')).status).toBe('error')
+  })
+
+  test.each([
+    ['TypeError', 'state.log.first()!.length'],
+    ['ReferenceError', "if (self === 'desk1') return next(state)"],
+    ['too many', "throw new Error('too many')"],
+  ])('that throws in a step is a counterexample: %s', async (text, step) => {
+    const source = modelWith({ step })
+    const { page } = await open(source)
+    for (const button of ['Check', 'Prove'] as const) {
+      const { status, report } = await press(page, button)
+      expect(status, report).toBe('failed')
+      expect(report).toContain('VIOLATED: no exceptions')
+      expect(report).toContain(text)
+      expect(report).toContain(`desk.ts:${lineOf(source, step)}`)
+    }
   })
 
   test.each([
