@@ -19,7 +19,8 @@ const progress = propertiesOf(quorumStore, 'every operation is answered')
 export const unchanged = suite(weak, properties)
 // A generated world would show its bug outright, and this suite is about the inherited expectation.
 export const tooFew = suite(writingTo('too-few', 2), properties, { worlds: false })
-export const corrected = suite(writingTo('to-all', 3), [...properties, ...progress])
+// Three replicas are all of them only up to that size.
+export const corrected = suite(writingTo('to-all', 3), [...properties, ...progress], { worlds: { replicas: 3 } })
 export const restated = suite(
   writingTo('restated', 3),
   properties.map((property) => ({ ...property, refuted: { one: 'reads may be stale' } })),
