@@ -23,7 +23,7 @@ type UpdateFields = {
 }
 
 const FIELDS = { key: '', value: null, knownAt: Set<NodeId>(), isReplaced: false }
-/** Stored traces record this observer, so an update about which nothing is uncertain must have no further fields. */
+/** Stored traces record this observer, so an update about which nothing is uncertain lacks the last three fields. Read those with a default. */
 const Update = Record<UpdateFields>(FIELDS)
 const UncertainUpdate = Record<UpdateFields>({ ...FIELDS, isInDoubt: false, isContested: false, seen: Set() })
 export type Update = ReturnType<typeof Update>
@@ -37,6 +37,8 @@ interface Step {
   readonly completed: readonly { readonly operation: OpId; readonly type: 'ok' | 'fail' }[]
 }
 
+const isCertain = ({ isInDoubt = false }: Update): boolean => !isInDoubt
+
 /** Whether it may still be acknowledged. An update that is in doubt because of a lost disk is known nowhere. */
 const isPending = ({ isInDoubt = false, knownAt }: Update): boolean => isInDoubt && !knownAt.isEmpty()
 
@@ -45,7 +47,7 @@ const isShown = ({ key, value }: Update, rows: Rows): boolean => value !== null 
 /** A write or a deletion replaces the updates of its key that its leader has seen. Increments replace nothing. */
 function addInvocation(updates: Updates, request: Request & { readonly id: OpId }, { node, before }: Step): Updates {
   const key = request.f === 'increment' ? COUNTER : request.key
-  const isSeen = (old: Update): boolean => isShown(old, before.rows) || (old.knownAt.has(node) && !old.isInDoubt)
+  const isSeen = (old: Update): boolean => isShown(old, before.rows) || (old.knownAt.has(node) && isCertain(old))
   const seen = Set(updates.filter((old) => key !== COUNTER && old.key === key && isSeen(old)).keys())
   const value = request.f === 'delete' ? null : request.value
   return updates.set(request.id, UncertainUpdate({ key, value, knownAt: Set([node]), isInDoubt: true, seen }))
@@ -63,7 +65,7 @@ function addResponse(updates: Updates, { operation, type }: Step['completed'][nu
   const update = updates.get(operation)
   if (update === undefined || !isPending(update)) return updates
   if (type === 'fail') return updates.delete(operation)
-  const { key, value, knownAt, isContested, seen = Set<OpId>() } = update
+  const { key, value, knownAt, isContested = false, seen = Set<OpId>() } = update
   const acknowledged = isContested
     ? UncertainUpdate({ key, value, knownAt, isContested })
     : Update({ key, value, knownAt })

@@ -60,7 +60,7 @@ export const replacedValuesVanish = finallyHolds<View>(
 const lostWrites = (view: View) =>
   registersOf(view).flatMap((key) => {
     const latest = latestValues(view, key)
-    return latestUpdates(view, key).flatMap(({ value, isInDoubt, isContested }) => {
+    return latestUpdates(view, key).flatMap(({ value, isInDoubt = false, isContested = false }) => {
       if (value === null || isInDoubt) return []
       const mayLose = isContested || view.config.conflicts === 'last-write-wins'
       const isExplained = (shown: number[]): boolean =>
@@ -93,7 +93,7 @@ const sum = (values: readonly number[]): number => values.reduce((total, value) 
 /** The totals of all certain increments and any of those in doubt, in ascending order. */
 function possibleTotals(view: View): number[] {
   let totals = [0]
-  for (const { value, isInDoubt } of latestUpdates(view, COUNTER))
+  for (const { value, isInDoubt = false } of latestUpdates(view, COUNTER))
     totals = [...new Set([...(isInDoubt ? totals : []), ...totals.map((total) => total + value!)])]
   return totals.sort((a, b) => a - b)
 }
