@@ -23,7 +23,10 @@ type UpdateFields = {
 }
 
 const FIELDS = { key: '', value: null, knownAt: Set<NodeId>(), isReplaced: false }
-/** Stored traces record this observer, so an update about which nothing is uncertain lacks the last three fields. Read those with a default. */
+/**
+ * Stored traces contain these records, so a certain update must keep exactly these fields. Only `UncertainUpdate` has `isInDoubt`,
+ * `isContested` and `seen`. Give them defaults when reading them, because the guards refuse a plain read of a missing field.
+ */
 const Update = Record<UpdateFields>(FIELDS)
 const UncertainUpdate = Record<UpdateFields>({ ...FIELDS, isInDoubt: false, isContested: false, seen: Set() })
 export type Update = ReturnType<typeof Update>

@@ -79,7 +79,7 @@ test('a search that does not finish is no proof, and is not called enough', asyn
   expect(blame).toMatchObject({ repairs: [{ proved: false }] })
   const notes = blameNotes({ target: { config: 'usual' }, blame: { ...blame!, property: 'p' } }, 'p')
   expect(notes.map(({ text }) => text)).toEqual([
-    'after undoing your change to till.receive.charge, a short search finds no such violation.',
+    'undoing your change to till.receive.charge prevents it in a short search.',
   ])
 })
 

@@ -115,7 +115,7 @@ async function measureInBrowser(executablePath: string, file: string, rounds: nu
     return { versions: [`Chromium ${browser.version()}`], rows }
   } finally {
     await browser.close()
-    // A browser's processes outlive their parents, and so count as others.
+    // The load meter mistakes Chromium's detached processes for unrelated work, so it samples while the benchmark is idle.
     await sampleLoadInPause()
   }
 }

@@ -70,7 +70,7 @@ export async function benchPlayground(): Promise<void> {
     )
     const size = `All files up to the first diagram take ${Math.round(bytes / 1000)} kB with gzip.`
     table(`${size} ${ABOUT}`, HEADER, rows)
-    // A browser's processes outlive their parents, and so count as others.
+    // The load meter mistakes Chromium's detached processes for unrelated work, so it samples while the benchmark is idle.
     await sampleLoadInPause()
     writeSection({
       name: 'playground',

@@ -31,7 +31,7 @@ export function blameNotes(
       : [{ label: 'CAUSE', text: `${changesText(proofs)} is enough for this property (${scope}).` }]),
     ...(unproved.length === 0
       ? []
-      : [{ label: 'SUSPECT', text: `after ${changesText(unproved)}, a short search finds no such violation.` }]),
+      : [{ label: 'SUSPECT', text: `${changesText(unproved)} prevents it in a short search.` }]),
   ]
 }
 

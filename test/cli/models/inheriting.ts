@@ -19,7 +19,7 @@ const progress = propertiesOf(quorumStore, 'every operation is answered')
 export const unchanged = suite(weak, properties)
 // A generated world would show its bug outright, and this suite is about the inherited expectation.
 export const tooFew = suite(writingTo('too-few', 2), properties, { worlds: false })
-// Three replicas are all of them only up to that size.
+// A write quorum of 3 reaches every replica only in clusters of at most 3, so a larger world would violate linearizability.
 export const corrected = suite(writingTo('to-all', 3), [...properties, ...progress], { worlds: { replicas: 3 } })
 export const restated = suite(
   writingTo('restated', 3),

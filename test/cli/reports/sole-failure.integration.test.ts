@@ -33,9 +33,7 @@ function linesAfterDiagram(report: string): string[] {
 async function expectBrief(args: string | readonly string[], cwd = folder()): Promise<string> {
   const { code, stdout, stderr } = await quickly(args, { cwd })
   expect(code, stderr).toBe(1)
-  // The change at fault comes from later searches, and adds one sentence.
-  const own = stdout.replace(/^(Cause|Likely cause): .*\n( {2}.*\n)?/m, '')
-  expect(linesAfterDiagram(own).length, stdout).toBeLessThanOrEqual(12)
+  expect(linesAfterDiagram(stdout).length, stdout).toBeLessThanOrEqual(12)
   expect(stdout).toMatch(/^again: faultline replay /m)
   expect(stdout).not.toMatch(/\brun \d|acceptedAnomalies/)
   return stdout
