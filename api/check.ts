@@ -1,6 +1,5 @@
 /** `check` as a library function. */
 import { CHECK_MODES, CHECK_OPTIONS, type CheckOutput, checkResult } from '../runner/check/index.js'
-import type { WithTraces } from '../runner/counterexamples/index.js'
 import { expandTargets, resolveTarget } from '../runner/loading/index.js'
 import { createModelPool } from '../runner/model-worker/index.js'
 import {
@@ -13,7 +12,8 @@ import {
   type SuiteOrName,
 } from '../runner/options/index.js'
 import { UsageError } from '../runner/platform/index.js'
-import type { ShardOutput } from '../runner/sharding/shards/index.js'
+import type { WithTraces } from '../runner/replay/index.js'
+import type { ShardOutput } from '../sharding/shards/index.js'
 
 /** Options of `check`. They match the flags of `faultline check`. */
 export interface CheckOptions extends CallOptions, OptionsOf<typeof CHECK_OPTIONS> {}
@@ -50,7 +50,7 @@ export async function check(
       const { words, project } = await expandTargets(named, given.modelFile)
       const flags = { ...own, project, workers: pool.size }
       if (shard === undefined) return checkResult(words, flags, pool, onProgress)
-      return (await import('../runner/sharding/shards/index.js')).runCheckShard(words, flags, shard, pool, onProgress)
+      return (await import('../sharding/shards/index.js')).runCheckShard(words, flags, shard, pool, onProgress)
     }),
   )
 }

@@ -1,10 +1,11 @@
 /** `exhaust` as a library function. */
-import type { WithTraces } from '../runner/counterexamples/index.js'
+
 import { EXHAUST_MODES, EXHAUST_OPTIONS, type ExhaustOutput, exhaustJson, runExhaust } from '../runner/exhaust/index.js'
 import { attachTraces, expandTargets, onlyTarget, resolveTarget } from '../runner/loading/index.js'
 import { createModelPool } from '../runner/model-worker/index.js'
 import { type CallOptions, libraryCall, type OptionsOf, parseCall, type SuiteOrName } from '../runner/options/index.js'
 import { UsageError } from '../runner/platform/index.js'
+import type { WithTraces } from '../runner/replay/index.js'
 
 /** Options of `exhaust`. They match the flags of `faultline exhaust`. */
 export interface ExhaustOptions extends CallOptions, OptionsOf<typeof EXHAUST_OPTIONS> {}

@@ -17,7 +17,7 @@ import {
   parseCall,
   type ShardOptions,
 } from '../runner/options/index.js'
-import type { ShardOutput } from '../runner/sharding/shards/index.js'
+import type { ShardOutput } from '../sharding/shards/index.js'
 
 /** Options of `history`. They match the flags of `faultline history`. */
 export interface HistoryOptions extends CallOptions, OptionsOf<typeof HISTORY_OPTIONS> {}
@@ -45,7 +45,7 @@ export async function checkHistories(
   const paths = parseArgument('the files of history', files, optionTypes.words)
   return libraryCall(call, async ({ shard, ...flags }, onProgress) => {
     if (shard !== undefined) {
-      const { runHistoryShard } = await import('../runner/sharding/shards/index.js')
+      const { runHistoryShard } = await import('../sharding/shards/index.js')
       return runHistoryShard(paths, flags, shard, onProgress)
     }
     const hooks = { writesCores: flags.out !== undefined, onProgress }

@@ -1,15 +1,5 @@
 /** The library functions on traces: `replay`, `shrink` and `drawTrace`. */
 import type { MachineSuite, Suite } from '../properties/index.js'
-import {
-  REPLAY_OPTIONS,
-  type ReplayOutput,
-  replayJson,
-  runShrink,
-  SHRINK_OPTIONS,
-  type ShrinkOutput,
-  shrunkFileName,
-  type WithTraces,
-} from '../runner/counterexamples/index.js'
 import { attachTraces, resolveTrace, SUITE_PARSER } from '../runner/loading/index.js'
 import { createModelPool } from '../runner/model-worker/index.js'
 import {
@@ -24,6 +14,16 @@ import {
   TIME_OPTION,
 } from '../runner/options/index.js'
 import { traceName, UsageError } from '../runner/platform/index.js'
+import {
+  REPLAY_OPTIONS,
+  type ReplayOutput,
+  replayJson,
+  runShrink,
+  SHRINK_OPTIONS,
+  type ShrinkOutput,
+  shrunkFileName,
+  type WithTraces,
+} from '../runner/replay/index.js'
 import { awaitJob, stopControl } from '../runner/workers/index.js'
 import { renderTrace, type Trace } from '../traces/index.js'
 import { PLAIN_RENDERING } from '../traces/render/index.js'

@@ -5,7 +5,8 @@ import { expect } from 'vitest'
 import { maskError, maskText } from '../kernel/base/secrets/index.js'
 import { declarationOf } from '../kernel/guards/index.js'
 import { isAssertionsProperty } from '../properties/internal.js'
-import { codeOfTrace } from '../runner/causes/index.js'
+import { codeOfTrace } from '../runner/check/causes/index.js'
+import { counterexampleNotes, inheritedText } from '../runner/check/counterexamples/index.js'
 import {
   CHECK_OPTIONS,
   type CheckedProperty,
@@ -27,7 +28,6 @@ import {
   worldFlags,
   worldLimitLines,
 } from '../runner/check/wording/index.js'
-import { counterexampleNotes, inheritedText } from '../runner/counterexamples/index.js'
 import { configName, expectedViolationReason, isShippedSuite, type Target } from '../runner/loading/index.js'
 import { flagOf, libraryCall, type OptionTable } from '../runner/options/index.js'
 import { shellCommand } from '../runner/platform/index.js'

@@ -40,6 +40,9 @@ export interface CommandDefinition<Table extends OptionTable = OptionTable> {
   run?(words: [string, ...string[]], flags: FlagsOf<Table> & OutputFlags): Promise<number>
 }
 
+/** The note of a command whose exit code is its verdict. */
+export const EXIT_BY_VERDICT = 'Exit code: 0 valid, 1 invalid, 2 unknown, 254 bad input.'
+
 /** Infers the flags of `run` from the table. */
 export const defineCommand = <Table extends OptionTable>(definition: CommandDefinition<Table>): CommandDefinition =>
   definition as unknown as CommandDefinition

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { Suite } from '../properties/index.js'
-import { sample } from '../test/sampling.js'
+import { sample } from '../test/suites/sampling.js'
 import { jobQueueSuite } from './job-queue.js'
 import { withFencingToken, withoutFencingToken } from './lock-service.js'
 import { everyReplicaIsRead, everyReplicaIsWritten } from './quorum-store-variant.js'

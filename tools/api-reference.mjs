@@ -155,7 +155,7 @@ function listSupportingTypes() {
     const { file } = declaration
     const followsAll =
       sections.has(declaration) ||
-      ['api', 'runner', 'systems', 'programs'].some((folder) => file.startsWith(join(dist, folder)))
+      ['api', 'runner', 'real-systems', 'real-code', 'sharding'].some((folder) => file.startsWith(join(dist, folder)))
     const bases = /^interface .* extends (.*)/.exec(renderCode(declaration.parts[0]))?.[1] ?? ''
     for (const type of followsAll ? typesOf(declaration) : typesIn(bases, file)) if (isUserFacing(type)) found.add(type)
   }

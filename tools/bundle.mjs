@@ -65,7 +65,7 @@ async function bundleWithLicences(root, licenceFile, options) {
 export function compactSourceMap(text) {
   const { version, sources, mappings } = JSON.parse(text)
   if (sources.length === 0) return undefined
-  const needsColumns = sources.map((source) => /^(\.\.\/)+(models|properties(?!\/claims))\//.test(source))
+  const needsColumns = sources.map((source) => /^(\.\.\/)+(models|properties)\//.test(source))
   const lines = decode(mappings).map((segments) =>
     segments
       .filter(([, source, line], i) => needsColumns[source] || line !== segments[i - 1]?.[2])
@@ -85,7 +85,7 @@ export async function bundleViewer(root, outdir) {
       { in: 'traces/viewer/recorded.css', out: 'recorded' },
       { in: 'traces/viewer/check.ts', out: 'check' },
       { in: 'traces/viewer/check.css', out: 'check' },
-      { in: 'cli/pages/claims.css', out: 'claims' },
+      { in: 'real-systems/cli/pages/claims.css', out: 'claims' },
     ],
     outdir: join(outdir, 'viewer'),
     format: 'iife',

@@ -1,9 +1,9 @@
-// Prints docs/guide/contracts.md, with its table of fields generated from test/contract-fields.ts.
+// Prints docs/guide/contracts.md, with its table of fields generated from test/suites/contract-fields.ts.
 import { readFileSync } from 'node:fs'
 import { transformSync } from 'esbuild'
 
 const read = (path) => readFileSync(new URL(`../${path}`, import.meta.url), 'utf8')
-const { code } = transformSync(read('test/contract-fields.ts'), { loader: 'ts' })
+const { code } = transformSync(read('test/suites/contract-fields.ts'), { loader: 'ts' })
 const { TABLE_HEADING, contractFieldsTable } = await import(`data:text/javascript,${encodeURIComponent(code)}`)
 
 const page = read('docs/guide/contracts.md')

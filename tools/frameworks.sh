@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Installs the pinned packages of a folder of tests into the user's cache if they are missing, and prints their node_modules.
-#   tools/frameworks.sh [FOLDER]    (default: test/simulation/frameworks)
+#   tools/frameworks.sh [FOLDER]    (default: real-code/test/simulation/frameworks)
 set -euo pipefail
 
 source=$(cd "$(dirname "$0")/../${1:-test/simulation/frameworks}" && pwd)

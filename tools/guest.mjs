@@ -3,7 +3,7 @@ import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { buildSync } from 'esbuild'
 
-const GUEST = 'programs/simulation/guest'
+const GUEST = 'real-code/simulation/guest'
 
 /**
  * Converts the import and export statements that esbuild prints. Its own CommonJS output defines two getters for each

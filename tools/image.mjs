@@ -15,7 +15,8 @@ export const IMAGE_PROGRAMS = [
   'runner/model-worker/worker',
   'runner/history/worker',
   'runner/mutate/worker',
-  'systems/audit/command/worker',
+  'real-systems/audit/command/worker',
+  'real-systems/claims/command/worker',
 ]
 /** Dependencies that most commands load, and that share no state with a user's copy. Immutable does. */
 const INLINED = /^(commander|fast-check|fastest-levenshtein|picocolors|pure-rand)(\/|$)/
@@ -81,7 +82,7 @@ const escapeNonAscii = (code) =>
     character.replace(/[\s\S]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`),
   )
 
-/** See runner/loading/compiler/image-facade.ts. */
+/** See runner/compiler/image-facade.ts. */
 function facadeOf(outdir, path) {
   const [, list] = /^export \{([^}]*)\};\s*$/m.exec(readFileSync(join(outdir, path), 'utf8'))
   return reExport(path, list.match(/[\w$]+(?=,|\s*$)/g))

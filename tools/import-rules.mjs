@@ -1,9 +1,9 @@
 // Generates the linter's import rules, and the tables of the architecture page, from layers.mjs.
 import { readFileSync } from 'node:fs'
-import { posix } from 'node:path'
-import { EXCEPTIONS, FOLDERS, LAYERS, SUBLAYERS } from './layers.mjs'
+import { EXCEPTIONS, FOLDERS, LAYERS, LEAF_IMPORTERS, SUBLAYERS } from './layers.mjs'
 
 const TOP_LEVEL = Object.keys(FOLDERS)
+const LEAVES = TOP_LEVEL.filter((folder) => FOLDERS[folder].isLeaf)
 const ORDERS = {
   ...Object.fromEntries(Object.entries(LAYERS).map(([folder, layers]) => [folder, Object.keys(layers)])),
   ...SUBLAYERS,
@@ -25,7 +25,10 @@ function folderPattern(path, top, { imports = TOP_LEVEL.slice(0, TOP_LEVEL.index
     group: [
       `**/${anyOf([...forbidden, ...except])}/**`,
       path === 'traces/viewer' ? VIEWER_EXPLORE : '**/viewer/**',
-      ...imports.filter((folder) => folder.includes('/')).map((folder) => `!**/${folder}/**`),
+      // A leaf has an `api/` and a `cli/` of its own.
+      ...imports
+        .filter((folder) => folder.includes('/') || LEAVES.includes(folder))
+        .map((folder) => `!**/${folder}/**`),
       ...Object.entries(PACKAGES).flatMap(([name, patterns]) => (uses.includes(name) ? [] : patterns)),
       'faultline',
       'faultline/**',
@@ -37,8 +40,8 @@ function entryFilePattern(path) {
   return {
     message: 'Import another folder through its index.ts or internal.ts.',
     group: [
-      `**/${anyOf(TOP_LEVEL.slice(0, TOP_LEVEL.indexOf('cli')))}/**`,
-      ...(isWithin(path, 'systems') ? ['../**/{audit,recording,servers}/**'] : []),
+      `**/${anyOf([...TOP_LEVEL.slice(0, TOP_LEVEL.indexOf('cli')), ...LEAVES])}/**`,
+      ...(isWithin(path, 'real-systems') ? ['../**/{audit,recording,servers}/**'] : []),
       '!**/{index,internal}.js',
       '!**/properties/suites/*/suite.js',
       '!**/test/**',
@@ -61,13 +64,14 @@ function layerPatterns(path) {
   })
 }
 
-function patternsOf(path) {
+function patternsOf(path, overrides = EXCEPTIONS[path]) {
   const [top] = path.split('/')
-  const options = { ...FOLDERS[top], ...EXCEPTIONS[path] }
-  const patterns = [folderPattern(path, top, options), entryFilePattern(path), ...layerPatterns(path)]
-  if (options.siblings === undefined) return patterns
-  const message = `Within ${posix.dirname(path)}, ${path} may import only ${options.siblings.join(', ')}.`
-  return [...patterns, { message, group: ['../**', '!../../**', `!../${anyOf(options.siblings)}/**`] }]
+  return [folderPattern(path, top, { ...FOLDERS[top], ...overrides }), entryFilePattern(path), ...layerPatterns(path)]
+}
+
+function leafImporterRule(file) {
+  const below = TOP_LEVEL.slice(0, TOP_LEVEL.indexOf(file.split('/')[0]))
+  return override([file], patternsOf(file, { imports: [...below, ...LEAVES] }))
 }
 
 function override(includes, patterns) {
@@ -85,13 +89,17 @@ function importRules() {
   const mainEntry = folderPattern('index.ts', undefined, { imports: ['kernel', 'properties', 'explore'] })
   const overrides = [
     ...[...paths].map((path) => override([`${path}/**`], patternsOf(path))),
+    ...LEAF_IMPORTERS.map(leafImporterRule),
     override(['index.ts'], [mainEntry, entryFilePattern('index.ts')]),
     override(['site/**'], [{ message: 'site does not import tests.', group: ['**/test/**', 'vitest'] }]),
     override(
       ['examples/**', 'cli/init/template/**'],
       [{ message: 'Examples import the package by its name, as a user does.', group: ['../**'] }],
     ),
-    override(['test/**', '**/*.test.ts', '**/*.test-d.ts', 'tools/bench/peers/{random,specifications}/**'], []),
+    override(
+      ['test/**', '*/test/**', '**/*.test.ts', '**/*.test-d.ts', 'tools/bench/peers/{random,specifications}/**'],
+      [],
+    ),
   ]
   return [
     '// Generated from tools/layers.mjs by `npm run docs -- layers`; biome.json extends this file.',
@@ -121,6 +129,6 @@ function architecturePage() {
 
 /** The path and the content of each generated file. */
 export const layerFiles = [
-  ['folders.jsonc', importRules()],
+  ['tools/import-rules.jsonc', importRules()],
   [ARCHITECTURE, architecturePage()],
 ]

@@ -3,7 +3,7 @@
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
-pom=test/servers/kafka-pom.xml
+pom=real-systems/test/servers/kafka-pom.xml
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/faultline/kafka
 
 if ! cmp -s "$pom" "$cache/installed"; then

@@ -1,9 +1,15 @@
 // The layers of the source. The linter's import rules and the tables of docs/internals/architecture.md are generated from
 // this file: run `npm run docs -- layers` after changing it.
 
+/** The folders of the core that a leaf builds on. Only its own `cli/` may also import the command line. */
+const BELOW_LEAVES = ['kernel', 'checkers', 'models', 'properties', 'traces', 'explore', 'runner']
+/** Simulations start the same PostgreSQL and Redis as recordings do. */
+const BELOW_REAL_CODE = [...BELOW_LEAVES, 'real-systems/servers']
+
 /**
  * The top-level folders, lowest first. Each may import those before it, or only those in `imports`.
  * `except` lists paths that it may not import even so. `uses` lists what it may use of Node, fast-check and Vitest.
+ * A leaf is an optional part, with its own commands, reports, pages and tests.
  */
 export const FOLDERS = {
   kernel: { holds: 'what a model is, and how it takes a step' },
@@ -20,17 +26,11 @@ export const FOLDERS = {
   },
   explore: {
     holds: 'the searches. They know the kinds of property, but not the catalogue',
-    except: ['models', 'properties/suites', 'properties/claims'],
+    except: ['models', 'properties/suites'],
     uses: ['fast-check'],
   },
   runner: {
-    holds: 'one folder per command, with its plan, run and result; and options, loading, workers and sharding',
-    uses: ['node', 'fast-check'],
-  },
-  systems: { holds: 'real systems: `audit/`, `recording/` and local `servers/`', uses: ['node', 'fast-check'] },
-  programs: {
-    holds:
-      'real code as a role: `simulation/` and `implementation/`; and `logs/`, which matches the log of a system with its model',
+    holds: 'what each command does, without printing: its plan, its run in worker threads, and its result',
     uses: ['node', 'fast-check'],
   },
   api: { holds: 'the public functions, and the Vitest adapter', uses: ['node', 'fast-check', 'vitest'] },
@@ -38,13 +38,42 @@ export const FOLDERS = {
     holds: "`commands/`, `text/` reports, `descriptions/` of the models, `pages/`, the explorer's server and `init/`",
     uses: ['node'],
   },
+  'real-systems': {
+    holds: 'a leaf: `audit/` of settings, `recording/` from databases, local `servers/`, and the `claims/`',
+    isLeaf: true,
+    imports: BELOW_LEAVES,
+    uses: ['node', 'fast-check'],
+  },
+  'real-code': {
+    holds: 'a leaf: `simulation/` of TypeScript with its kits, `implementation/` in any language, and `logs/`',
+    isLeaf: true,
+    imports: BELOW_REAL_CODE,
+    uses: ['node', 'fast-check'],
+  },
+  sharding: {
+    holds: 'a leaf: `shards/` of a check and their merging, `batch/` jobs, and `spark/`',
+    isLeaf: true,
+    imports: BELOW_LEAVES,
+    uses: ['node'],
+  },
   site: { holds: 'the static site and the playground, with packages of their own' },
-  test: { holds: 'tests that cross folders, and the reference implementation of the kernel' },
+  test: {
+    holds: 'tests of the core that cross folders, by subject, and the `reference/` implementation of the kernel',
+  },
   tools: { holds: 'the build and the benchmarks', uses: ['node', 'fast-check'] },
   examples: { holds: 'programs as a user writes them' },
 }
 
-/** The layers of the core, lowest first, and what each holds. A layer may import only those before it. */
+/** The only files of the core that may import a leaf: the command table, and the public functions that a leaf implements. */
+export const LEAF_IMPORTERS = [
+  'cli/command-table.ts',
+  'api/index.ts',
+  'api/vitest.ts',
+  'api/check.ts',
+  'api/history.ts',
+]
+
+/** The layers of the largest folders, lowest first, and what each holds. A layer may import only those before it. */
 export const LAYERS = {
   kernel: {
     base: 'errors, JSON, the types of events, and data structures',
@@ -63,7 +92,6 @@ export const LAYERS = {
     kinds: 'the property language: properties, expectations and suites',
     oracles: 'predicates that several suites share',
     suites: 'one suite for each shipped protocol',
-    claims: 'statements about systems, each with the checks that decide it',
   },
   explore: {
     engine: 'the search loop and the storage of states, in WebAssembly',
@@ -81,6 +109,24 @@ export const LAYERS = {
     vary: 'generated configurations: worlds, and those of `--vary`',
     direct: 'runs without caches, which test that the searches saw the model as it is written',
     analyses: 'what builds on the searches: remedies, causes, mutation and the explorer',
+  },
+  runner: {
+    platform: 'the process and its machine: errors, files, paths, the environment and secrets',
+    compiler: "compiles and bundles a user's TypeScript",
+    host: 'what differs between Node and the playground',
+    options: 'how options are declared and parsed, and those that commands share',
+    loading: 'from a name or a file to suites and targets',
+    workers: 'the pool of worker threads, its jobs and time limits',
+    summary: 'the one conclusion from which the exit code and the headlines derive',
+    search: 'the exhaustive search of one target as a job, with its threads and checkpoints',
+    check: 'the command `check`, with all its parts. The folders before it are shared by all commands',
+    exhaust: 'the command `exhaust`, which reuses the phases of `check`',
+    replay: 'the commands `replay` and `shrink`',
+    explain: 'the command `explain`',
+    run: 'the command `run`',
+    'model-worker': 'the worker that answers the jobs of all those commands',
+    mutate: 'the command `mutate`',
+    history: 'the command `history`, which needs no model',
   },
 }
 
@@ -108,17 +154,19 @@ export const SUBLAYERS = {
 }
 
 /**
- * Folders whose rules differ from their parent's, parents first. They take the options of `FOLDERS`, and `siblings`: the only
- * folders beside them that they may import.
+ * Folders whose rules differ from their parent's, parents first. They take the options of `FOLDERS`.
  */
 export const EXCEPTIONS = {
   // Only the source of a step tells a forgotten `return` from a rejection that was built in advance.
   'checkers/history/own-specification': { imports: ['kernel/base', 'kernel/user-code'] },
   'kernel/draws': { uses: ['fast-check'] },
-  'properties/claims': { uses: ['fast-check'] },
   'traces/viewer': { imports: ['kernel/base', 'checkers/history'] },
-  'runner/workers': { siblings: ['platform', 'host', 'loading'] },
   // The readers of settings are pure. Only the command reads files.
-  'systems/audit': { imports: ['kernel', 'checkers', 'models', 'runner/platform'], uses: [] },
-  'systems/audit/command': {},
+  'real-systems/audit': { imports: ['kernel', 'checkers', 'models', 'runner/platform'], uses: [] },
+  'real-systems/audit/command': {},
+  'real-systems/claims/statements': { imports: ['kernel', 'checkers', 'models', 'properties'], uses: ['fast-check'] },
+  'real-systems/cli': { imports: [...BELOW_LEAVES, 'cli'] },
+  'real-code/cli': { imports: [...BELOW_REAL_CODE, 'cli'] },
+  'real-code/vitest': { imports: [...BELOW_REAL_CODE, 'api'], uses: ['vitest'] },
+  'sharding/cli': { imports: [...BELOW_LEAVES, 'api', 'cli'] },
 }

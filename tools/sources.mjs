@@ -7,8 +7,9 @@ import { join, relative } from 'node:path'
 const OTHERS =
   /^(node_modules|dist.*|test|docs|site|history|faultline-traces|vitest\.config\.ts|.*\.(tgz|md|html)|\..*)$/
 
-/** The tests of the project templates are copied into the build. */
-const isTest = (path) => /\.test(-d)?\.tsx?$|\.snap$/.test(path) && !/^cli.init.template/.test(path)
+/** Each leaf has a folder of tests. The tests of the project templates are copied into the build. */
+const isTest = (path) =>
+  /\.test(-d)?\.tsx?$|\.snap$|^[\w-]+[\\/]test[\\/]/.test(path) && !/^cli.init.template/.test(path)
 
 export function digestOfSources(root) {
   const digest = createHash('sha256').update(process.version)
@@ -31,10 +32,11 @@ const PRODUCT = [
   'explore',
   'kernel',
   'models',
-  'programs',
   'properties',
+  'real-code',
+  'real-systems',
   'runner',
-  'systems',
+  'sharding',
   'traces',
 ]
 
@@ -42,7 +44,7 @@ const PRODUCT = [
 export function digestOfProduct(root) {
   const files = PRODUCT.flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true }).map((name) => `${folder}/${name.replaceAll('\\', '/')}`),
-  ).filter((file) => /(?<!\.test|\.test-d)\.ts$/.test(file))
+  ).filter((file) => file.endsWith('.ts') && !isTest(file))
   const digest = createHash('sha256')
   for (const file of files.sort())
     digest.update(`\n${file}\n`).update(readFileSync(join(root, file), 'utf8').replaceAll('\r\n', '\n'))
@@ -54,8 +56,7 @@ export function digestsOfModels(root) {
   const files = ['models', 'properties'].flatMap((folder) =>
     readdirSync(join(root, folder), { withFileTypes: true, recursive: true })
       .filter(({ name }) => name.endsWith('.ts') && !/\.test(-d)?\.ts$/.test(name))
-      .map(({ parentPath, name }) => relative(root, join(parentPath, name)).replaceAll('\\', '/'))
-      .filter((file) => !file.startsWith('properties/claims/')),
+      .map(({ parentPath, name }) => relative(root, join(parentPath, name)).replaceAll('\\', '/')),
   )
   const digestOf = (file) =>
     createHash('sha256')

@@ -34,7 +34,7 @@ case ${1:-} in
   home) echo "$cache/home" ;;
   lint)
     "$cache/venv/bin/ruff" check --no-cache .
-    "$cache/venv/bin/ruff" format --no-cache --check runner/sharding/spark/python test/spark
+    "$cache/venv/bin/ruff" format --no-cache --check sharding/spark/python sharding/test/spark
     PYTHONPATH=$cache/home/python "$cache/venv/bin/mypy" --cache-dir "$cache/mypy"
     ;;
   *) echo "expected home or lint, got ${1:-nothing}" >&2; exit 254 ;;

@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process'
 import { lstatSync, mkdirSync, readFileSync, readlinkSync, rmSync, symlinkSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 
-const FOLDER = 'test/libraries/packages'
+const FOLDER = 'real-code/test/libraries/packages'
 const root = dirname(import.meta.dirname)
 
 /** Leaves a package that npm installed, and a link that is right, which a running test may be using. */

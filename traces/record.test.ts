@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { type Run, replayEnabled, System } from '../kernel/index.js'
-import { erased, ToyState, toy, toyWords } from '../test/protocols.js'
+import { erased, ToyState, toy, toyWords } from '../test/protocols/minimal.js'
 import { recordSteps } from './record.js'
 
 const { next, send } = toyWords

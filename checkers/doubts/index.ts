@@ -1,6 +1,6 @@
 /**
  * Keeps a verdict from claiming more than its history shows. The command, the library, the matchers and the properties of a
- * model all apply these rules, so that one history has one verdict. `test/one-verdict.ts` compares them.
+ * model all apply these rules, so that one history has one verdict. `test/histories/one-verdict.ts` compares them.
  *
  * An *obstacle*, such as a field that contradicts its operation's outcome, makes any verdict `unknown`. A *gap*, such as a
  * final read that never succeeded, makes only a pass `unknown`. O(events). Start with `with-doubts.ts`.

@@ -1,7 +1,7 @@
 /** Fuzzes the readers: any input must produce a history or a `HistoryError`, never a crash or another error. */
 import seedrandom from 'seedrandom'
 import { expect, onTestFinished, test } from 'vitest'
-import { tries } from '../../test/thorough.js'
+import { tries } from '../../test/harness/thorough.js'
 import { HistoryError } from './error.js'
 import { historyFormats, readRecorded } from './read.js'
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { HistoryEvent, Value } from '../../kernel/base/history-event.js'
-import { tries } from '../../test/thorough.js'
+import { tries } from '../../test/harness/thorough.js'
 import { convertHistory, writtenFormats } from './convert.js'
 import { writeEdn } from './formats/write-edn.js'
 import { writeJsonLines } from './formats/write-json-lines.js'

@@ -1,6 +1,6 @@
 /** Transactions whose writes depend on their reads, so that only the answer says what was written. */
 import { describe, expect, test } from 'vitest'
-import { tries } from '../../test/thorough.js'
+import { tries } from '../../test/harness/thorough.js'
 import type { History, HistoryEvent, Value } from '../history/index.js'
 import { transactionsOfHistory } from '../history/transactions.js'
 import { explainIsolation, sessionCheckers } from '../index.js'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { tries } from '../../test/thorough.js'
+import { tries } from '../../test/harness/thorough.js'
 import { checkHistory } from './check.js'
 import { type Definition, implies, impliesForItems, isolationLevels } from './levels/levels.js'
 import { parseTransactions } from './reference/notation.js'

@@ -1,6 +1,6 @@
 /** Compares every level with its definition, on random histories with predicate reads, inserts and deletes. */
 import { expect, test } from 'vitest'
-import { tries } from '../../test/thorough.js'
+import { tries } from '../../test/harness/thorough.js'
 import { checkHistory } from './check.js'
 import { decideLevel } from './judge.js'
 import { implies, isolationLevels, ruleOf } from './levels/levels.js'

@@ -1,6 +1,6 @@
 /** Compares the checker with the definitions on random histories, half of them valid at each level. */
 import { expect, test } from 'vitest'
-import { tries } from '../../test/thorough.js'
+import { tries } from '../../test/harness/thorough.js'
 import { checkHistory } from './check.js'
 import { decideLevel } from './judge.js'
 import { ruleOf } from './levels/levels.js'

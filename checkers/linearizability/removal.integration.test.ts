@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { tries } from '../../test/thorough.js'
+import { tries } from '../../test/harness/thorough.js'
 import { type History, pairOperations } from '../history/index.js'
 import { coreOf, operationsBefore, unitsOf, withoutOperations } from './explanation/core.js'
 import { dropIneffectiveSegments } from './explanation/ineffective-segments.js'

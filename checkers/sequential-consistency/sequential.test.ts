@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { tries } from '../../test/thorough.js'
+import { tries } from '../../test/harness/thorough.js'
 import type { History } from '../history/index.js'
 import { linearizable } from '../linearizability/linearizable.js'
 import { specifications } from '../linearizability/specifications/named.js'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { tries } from '../../test/thorough.js'
+import { tries } from '../../test/harness/thorough.js'
 import type { SessionGuarantee } from './evidence.js'
 import { type SessionOptions, sessionGuarantees } from './index.js'
 import { type SmallHistory, satisfiesGuarantees } from './testing/definition.js'

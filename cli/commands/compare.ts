@@ -1,8 +1,8 @@
 /** `faultline check <base> --against <variant>`: searches for the first step at which two protocols differ. */
 import { join } from 'node:path'
 import { compareConfigs, comparisonPlan } from '../../runner/check/compare/index.js'
+import { DEFAULT_TRACE_FOLDER, writeTrace } from '../../runner/check/counterexamples/index.js'
 import type { CheckFlags } from '../../runner/check/index.js'
-import { DEFAULT_TRACE_FOLDER, writeTrace } from '../../runner/counterexamples/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { exitCodeOf, outputNamer, traceName } from '../../runner/platform/index.js'
 import { type WorkerPool, withinLimit } from '../../runner/workers/index.js'

@@ -1,5 +1,5 @@
 /** `faultline exhaust <folder>`: prints the report of each suite as its search ends, then one summary. */
-import { DEFAULT_TRACE_FOLDER } from '../../runner/counterexamples/index.js'
+import { DEFAULT_TRACE_FOLDER } from '../../runner/check/counterexamples/index.js'
 import type { ExhaustFlags } from '../../runner/exhaust/index.js'
 import { exhaustJson, runProjectExhaust, type SuiteSearch } from '../../runner/exhaust/index.js'
 import { configName, type Project } from '../../runner/loading/index.js'

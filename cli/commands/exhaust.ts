@@ -1,6 +1,6 @@
 /** `faultline exhaust`: model-checks one protocol in one configuration, and prints the report. */
 
-import { type AdviceFilter, DEFAULT_TRACE_FOLDER } from '../../runner/counterexamples/index.js'
+import { type AdviceFilter, DEFAULT_TRACE_FOLDER } from '../../runner/check/counterexamples/index.js'
 import type { ExhaustFlags } from '../../runner/exhaust/index.js'
 import { type ExhaustOutcome, exhaustJson, runExhaust } from '../../runner/exhaust/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'

@@ -1,5 +1,5 @@
 /** `faultline explain`: draws a counterexample with its code, and lists the lines to look at. */
-import { type EXPLAIN_OPTIONS, runExplain } from '../../runner/causes/index.js'
+import { type EXPLAIN_OPTIONS, runExplain } from '../../runner/explain/index.js'
 import { readTraceSource } from '../../runner/loading/index.js'
 import { createModelPool } from '../../runner/model-worker/index.js'
 import type { FlagsOf, OutputFlags } from '../../runner/options/index.js'

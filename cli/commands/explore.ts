@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto'
 import { join, relative } from 'node:path'
 import { holdsSecret } from '../../kernel/base/secrets/index.js'
 import { protocolName } from '../../kernel/index.js'
-import { DEFAULT_TRACE_FOLDER } from '../../runner/counterexamples/index.js'
+import { DEFAULT_TRACE_FOLDER } from '../../runner/check/counterexamples/index.js'
 import type { FlagsOf, OutputFlags } from '../../runner/options/index.js'
 import {
   createText,

@@ -2,9 +2,8 @@
 import { existsSync } from 'node:fs'
 import { isAbsolute, join, relative } from 'node:path'
 import type { FlagsOf, OutputFlags } from '../../runner/options/index.js'
-import { expectWritableFolder, shellCommand, UsageError } from '../../runner/platform/index.js'
+import { shellCommand, UsageError } from '../../runner/platform/index.js'
 import { PROJECT_TEMPLATES, type ProjectTemplate, scaffold } from '../init/scaffold.js'
-import { SERVICE_CHECK_FILE, serviceCheck } from '../init/service-check.js'
 import { expectEmptyFolder, filesToAdd, writeProjectFiles } from '../init/write-folder.js'
 import type { INIT_OPTIONS } from '../options.js'
 import { print, printJson } from '../print.js'
@@ -14,7 +13,6 @@ type InitFlags = FlagsOf<typeof INIT_OPTIONS> & OutputFlags
 
 export async function init(folder: string | undefined, flags: InitFlags): Promise<number> {
   const { from } = flags
-  if (flags.service !== undefined) return addServiceCheck(folder ?? '.', flags.service, flags)
   if (folder === undefined) throw new UsageError("missing required argument 'dir', as in faultline init my-protocol")
   const starter =
     from === undefined
@@ -27,21 +25,6 @@ export async function init(folder: string | undefined, flags: InitFlags): Promis
   const names = [...files.keys()].sort()
   if (flags.json) printJson({ folder, files: names }, flags)
   else print(nextSteps(folder, names, starter, flags), flags)
-  return 0
-}
-
-function addServiceCheck(folder: string, entry: string, flags: InitFlags): number {
-  const [path, { text, suggestsCommand }] = [join(folder, SERVICE_CHECK_FILE), serviceCheck(folder, entry)]
-  if (existsSync(path)) throw new UsageError(`${path} exists: edit it, or rename it first (nothing was written)`)
-  expectWritableFolder(folder)
-  writeProjectFiles(folder, new Map([[SERVICE_CHECK_FILE, text]]))
-  const done = `${styleOf(flags).mark('valid')} ${path}\n`
-  const schema = suggestsCommand
-    ? '\nIts migration command is commented out, because it could change your own database. Read the note above it.'
-    : ''
-  const next = `${schema}\nPut two requests that change the same data in its workload, and review its env. Then:\n  ${shellCommand(['npx', 'faultline', 'check', path])}\n`
-  if (flags.json) printJson({ folder, files: [SERVICE_CHECK_FILE] }, flags)
-  else print(flags.quiet ? done : done + next, flags)
   return 0
 }
 

@@ -21,7 +21,6 @@ import {
 } from '../../runner/loading/index.js'
 import type { FlagsOf, OutputFlags } from '../../runner/options/index.js'
 import { EXIT, isVerbose, relativeTo, UsageError, unknownName } from '../../runner/platform/index.js'
-import { systems } from '../../systems/audit/index.js'
 import { traceProperty } from '../../traces/index.js'
 import type { LIST_OPTIONS } from '../options.js'
 import { print, printJson } from '../print.js'
@@ -34,22 +33,34 @@ import { protocolSummary } from '../text/list-summary.js'
 import { citedSystemText } from '../text/list-system.js'
 import { protocolText } from '../text/list-text.js'
 import { fileHeading } from '../text/project-text.js'
-import { styleOf } from '../text/style.js'
-import { settingsMarkdown, systemJson, systemText } from '../text/system-reference.js'
+import { type Style, styleOf } from '../text/style.js'
 import { printErrors } from './target-errors.js'
 
 type ListFlags = FlagsOf<typeof LIST_OPTIONS> & OutputFlags
 
+/** Describes the settings and promises of a real system that `audit` supports. */
+export interface SystemReference {
+  readonly name: string
+  json(): object
+  markdown(): string
+  text(style: Style): string
+}
+
 /** Several words are one name, as in `dirty read` or `delta lake`. */
-export async function list(typed: readonly string[], flags: ListFlags): Promise<number> {
+export async function list(
+  typed: readonly string[],
+  flags: ListFlags,
+  loadReferences: () => Promise<readonly SystemReference[]>,
+): Promise<number> {
   const word = typed.length === 0 ? undefined : typed.join(' ')
   const mayBeOtherName = word !== undefined && flags.modelFile === undefined && !isShippedName(word.toLowerCase())
   const system = mayBeOtherName ? systemCalled(word) : undefined
+  const audited = system && (await loadReferences()).find(({ name }) => name === system.name)
   // Only the very name of an audited system takes precedence over a folder.
-  if (system !== undefined && systems.some(({ name }) => name === word)) return listSystem(system, flags)
+  if (system !== undefined && audited?.name === word) return listSystem(system, audited, flags)
   const { words, project } = await expandTargets(word === undefined ? [] : [word], flags.modelFile)
   if (project !== undefined) return listProject(words, project, flags)
-  if (system !== undefined) return listSystem(system, flags)
+  if (system !== undefined) return listSystem(system, audited, flags)
   const anomaly = mayBeOtherName && !isModelPath(word) ? anomalyCalled(word) : undefined
   if (anomaly !== undefined) return listAnomaly(anomaly, flags)
   if (typed.length > 1)
@@ -97,14 +108,13 @@ const answerText = (target: string, suite: Suite, flags: ListFlags): string =>
 const SETTINGS_HINT = 'For the settings and promises that faultline audit checks, add --verbose.'
 
 /** The JSON and Markdown of an audited system describe its settings, and those of any other its models. */
-function listSystem(system: CitedSystem, flags: ListFlags): number {
-  const audited = systems.find(({ name }) => name === system.name)
+function listSystem(system: CitedSystem, audited: SystemReference | undefined, flags: ListFlags): number {
   const suites = system.models.map((model) => catalogue.find(({ protocol }) => protocol.name === model)!)
-  if (flags.json) printJson(audited ? systemJson(audited) : { protocols: suites.map(protocolJson) }, flags)
-  else if (flags.markdown) print(audited ? settingsMarkdown(audited) : listMarkdown(suites), flags)
+  if (flags.json) printJson(audited ? audited.json() : { protocols: suites.map(protocolJson) }, flags)
+  else if (flags.markdown) print(audited ? audited.markdown() : listMarkdown(suites), flags)
   else {
     const details = audited
-      ? [isVerbose() ? systemText(audited, styleOf(flags)).trimEnd() : SETTINGS_HINT]
+      ? [isVerbose() ? audited.text(styleOf(flags)).trimEnd() : SETTINGS_HINT]
       : (isVerbose() ? suites : []).map((suite) => protocolText(suite, flags))
     print(`${[citedSystemText(system, suites, styleOf(flags)), ...details].join('\n\n')}\n`, flags)
   }

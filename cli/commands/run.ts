@@ -1,10 +1,10 @@
 /** `faultline run`: draws a run of a model, which needs no properties, or writes several as traces. */
 import { dirname } from 'node:path'
 import { commandForTarget } from '../../runner/check/wording/index.js'
-import { protocolOfTrace } from '../../runner/counterexamples/index.js'
 import { configName } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { EXIT, faultlineCommand, shellCommand, writeText } from '../../runner/platform/index.js'
+import { protocolOfTrace } from '../../runner/replay/index.js'
 import { makeRuns, type RunFlags, type RunsOutcome, withMutedHandlers } from '../../runner/run/index.js'
 import type { WorkerPool } from '../../runner/workers/index.js'
 import { propertyTitle, traceKind } from '../../traces/index.js'

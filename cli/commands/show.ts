@@ -1,10 +1,10 @@
 /** `faultline show`: draws a trace in the terminal, writes it as a page, or exports it for another tool. */
 import { basename, dirname, resolve } from 'node:path'
 import { maskData, rememberSecretsIn } from '../../kernel/base/secrets/index.js'
-import { parseForeignTrace } from '../../runner/counterexamples/index.js'
 import { rememberSecretsOfModel } from '../../runner/loading/index.js'
 import type { FlagsOf, OutputFlags } from '../../runner/options/index.js'
 import { readText, UsageError, writeText } from '../../runner/platform/index.js'
+import { parseForeignTrace } from '../../runner/replay/index.js'
 import { parseTraceOfAny, rememberSecretsInTrace, renderTrace, type Trace, traceKind } from '../../traces/index.js'
 import { type ItfTrace, renderItfTrace } from '../../traces/itf/index.js'
 import type { RenderOptions } from '../../traces/render/index.js'

@@ -1,10 +1,10 @@
 /** `faultline shrink`: finds a shorter trace that violates the same property, and writes it to a file. */
 
-import { runShrink, type ShrinkFlags, type ShrinkOutput, shrunkFileName } from '../../runner/counterexamples/index.js'
 import { readTraceSource } from '../../runner/loading/index.js'
 import { createModelPool } from '../../runner/model-worker/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { EXIT, exitCodeOf } from '../../runner/platform/index.js'
+import { runShrink, type ShrinkFlags, type ShrinkOutput, shrunkFileName } from '../../runner/replay/index.js'
 import { renderTrace } from '../../traces/index.js'
 import { print, printJson } from '../print.js'
 import { styleOf } from '../text/style.js'

@@ -11,10 +11,9 @@ import {
   systemCalled,
 } from '../../runner/loading/index.js'
 import { createModelPool } from '../../runner/model-worker/index.js'
-import type { OutputFlags } from '../../runner/options/index.js'
+import type { OutputFlags, Shard } from '../../runner/options/index.js'
 import { faultlineCommand } from '../../runner/platform/index.js'
 import type { WorkerPool } from '../../runner/workers/index.js'
-import type { AuditFlags } from '../../systems/audit/command/index.js'
 import { warnAboutOtherInstallation } from '../other-installation.js'
 import { printError } from '../print.js'
 
@@ -49,14 +48,30 @@ export async function targetsOrDefault(
   return targets
 }
 
-export async function startCheck(named: string[], flags: CheckFlags & OutputFlags): Promise<number> {
-  if (!flags.watch) return checkOnce(named, flags)
+/** Executes one shard of a check, prints its partial result, and returns the exit code. */
+export type ShardCommand = (
+  words: readonly string[],
+  flags: CheckFlags & OutputFlags,
+  shard: Shard,
+  pool: WorkerPool,
+) => Promise<number>
+
+export async function startCheck(
+  named: string[],
+  flags: CheckFlags & OutputFlags,
+  checkShard: ShardCommand,
+): Promise<number> {
+  if (!flags.watch) return checkOnce(named, flags, checkShard)
   if ((await import('./watched-process.js')).isWatched())
-    return (await import('./watched-checks.js')).repeatOnRequest(() => checkOnce(named, flags))
+    return (await import('./watched-checks.js')).repeatOnRequest(() => checkOnce(named, flags, checkShard))
   return (await import('./watch.js')).watch(await targetsOrDefault(named, { ...flags, quiet: true }), flags)
 }
 
-async function checkOnce(named: string[], { shard, ...given }: CheckFlags & OutputFlags): Promise<number> {
+async function checkOnce(
+  named: string[],
+  { shard, ...given }: CheckFlags & OutputFlags,
+  checkShard: ShardCommand,
+): Promise<number> {
   const { withReportFiles } = await import('./report-files.js')
   return withReportFiles(given, async () => {
     const { words: expanded, project } = await expandTargets(await targetsOrDefault(named, given), given.modelFile)
@@ -65,7 +80,7 @@ async function checkOnce(named: string[], { shard, ...given }: CheckFlags & Outp
     return withPool(flags.workers, words, flags, async (pool) =>
       shard === undefined
         ? (await import('./check.js')).checkCommand(words, flags, pool)
-        : (await import('./shard.js')).checkShardCommand(words, flags, shard, pool),
+        : checkShard(words, flags, shard, pool),
     )
   })
 }
@@ -89,12 +104,5 @@ export async function startExhaust(target: string, flags: ExhaustFlags & OutputF
     project !== undefined && single === undefined
       ? (await import('./exhaust-project.js')).exhaustProjectCommand(words, { ...flags, project }, pool)
       : (await import('./exhaust.js')).exhaustCommand(onlyTarget(words, `with --${single}`), flags, pool),
-  )
-}
-
-export async function startAudit(words: readonly string[], flags: AuditFlags & OutputFlags): Promise<number> {
-  const { createAuditPool } = await import('../../systems/audit/command/index.js')
-  return createAuditPool(flags.workers).use(async (pool) =>
-    (await import('./audit.js')).auditCommand(words, flags, pool),
   )
 }

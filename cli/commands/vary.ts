@@ -1,7 +1,8 @@
 /** `faultline check --vary`: checks generated scenarios, and prints the report. */
+
+import { DEFAULT_TRACE_FOLDER } from '../../runner/check/counterexamples/index.js'
 import type { CheckFlags } from '../../runner/check/index.js'
 import { runVary, varyJson } from '../../runner/check/vary/index.js'
-import { DEFAULT_TRACE_FOLDER } from '../../runner/counterexamples/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import type { WorkerPool } from '../../runner/workers/index.js'
 import { print, printJson } from '../print.js'

@@ -2,10 +2,10 @@
 
 import { settingOfTrace } from '../../explore/analyses/stepper/index.js'
 import { ModelError, type ScheduledEvent } from '../../kernel/index.js'
-import { protocolOfTrace, replayOnModel } from '../../runner/counterexamples/index.js'
 import { configName, expectApplicableFaults, namedTarget, type ProtocolReference } from '../../runner/loading/index.js'
 import type { TargetFlags } from '../../runner/options/index.js'
 import { readText, UsageError } from '../../runner/platform/index.js'
+import { protocolOfTrace, replayOnModel } from '../../runner/replay/index.js'
 import { parseTraceOfAny, systemOf, traceKind } from '../../traces/index.js'
 import { isItfTrace } from '../../traces/itf/index.js'
 import type { Report, ReportSources, StepperSetting } from '../../traces/report/index.js'

@@ -42,7 +42,7 @@ export function bundleModel({ file, suite }: Pick<ProtocolReference, 'file' | 's
 
 async function bundle(file: string | null, suite: string): Promise<ModelScript> {
   const { build, transform } = await import('esbuild')
-  const { projectPlugin } = await import('../../runner/loading/compiler/index.js')
+  const { projectPlugin } = await import('../../runner/compiler/index.js')
   try {
     const { outputFiles, metafile } = await build({
       stdin: { contents: entrySource(file, suite), resolveDir: ROOT, loader: 'js' },

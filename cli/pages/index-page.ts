@@ -5,6 +5,7 @@
 
 import { modelKind, protocolName } from '../../kernel/index.js'
 import { isLiveness } from '../../properties/index.js'
+import { hasThrown } from '../../runner/check/counterexamples/index.js'
 import {
   type CheckContext,
   type CheckRun,
@@ -25,7 +26,6 @@ import {
   type Unchecked,
   unexercisedWarnings,
 } from '../../runner/check/wording/index.js'
-import { hasThrown } from '../../runner/counterexamples/index.js'
 import { brokenFiles, configName } from '../../runner/loading/index.js'
 import { fileNamePart, relativeTo, uniqueNamer } from '../../runner/platform/index.js'
 import {

@@ -3,6 +3,7 @@
  * an error if and only if the exit code is not 0.
  */
 import { isScript } from '../../kernel/base/property-kinds/index.js'
+import { counterexampleNotes } from '../../runner/check/counterexamples/index.js'
 import {
   type CheckContext,
   type CheckedProperty,
@@ -12,7 +13,6 @@ import {
   type TargetOutcome,
 } from '../../runner/check/index.js'
 import { warningLines } from '../../runner/check/wording/index.js'
-import { counterexampleNotes } from '../../runner/counterexamples/index.js'
 import { brokenFiles, configName, expectedViolationReason } from '../../runner/loading/index.js'
 import { relativeTo } from '../../runner/platform/index.js'
 import { isHarmlessBug, lemmaReport, propertyStatus, type TargetSummary } from '../../runner/summary/index.js'

@@ -4,7 +4,7 @@
  * that there is to report (see `sole-failure.ts`).
  */
 
-import type { WithUnreached } from '../../runner/causes/index.js'
+import type { WithUnreached } from '../../runner/check/causes/index.js'
 import {
   type CheckContext,
   type CheckPlan,
@@ -14,10 +14,10 @@ import {
   type TargetOutcome,
   uncountedFailuresOf,
 } from '../../runner/check/index.js'
+import type { FaultTrials } from '../../runner/check/suggestions/index.js'
 import type { Target } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { isVerbose, relativeTo } from '../../runner/platform/index.js'
-import type { FaultTrials } from '../../runner/suggestions/index.js'
 import { expectedFlagNotes, type RunSummary } from '../../runner/summary/index.js'
 import { changeLines } from './change-text.js'
 import { bailedLemmaLines, checkEnding } from './check-ending.js'

@@ -10,6 +10,7 @@ import {
 } from '../../explore/exhaustive/index.js'
 import { isLiveness, isReachability, isScript } from '../../kernel/base/property-kinds/index.js'
 import { modelKind } from '../../kernel/index.js'
+import { hasRunLater } from '../../runner/check/deadlines/index.js'
 import {
   assumptionPhrases,
   budgetsText,
@@ -21,7 +22,6 @@ import {
   livenessPassText,
   progressGapTexts,
 } from '../../runner/check/wording/index.js'
-import { hasRunLater } from '../../runner/deadlines/index.js'
 import {
   compareWithRecord,
   type ExhaustContext,
@@ -29,11 +29,11 @@ import {
   memoHitRate,
   recordedLines,
   searchAssumptions,
-  sizeText,
   symbolicSearchHint,
 } from '../../runner/exhaust/index.js'
 import { hasOnlyScripts, type Target } from '../../runner/loading/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
+import { sizeText } from '../../runner/search/index.js'
 import { unreachedConstantsTexts } from '../../runner/summary/index.js'
 import type { Trace } from '../../traces/index.js'
 import { count, withCommas } from '../../traces/render/index.js'

@@ -1,7 +1,7 @@
 /** The line of a report that names the code which never ran, and so is untested. */
 import type { UnreachedLines } from '../../explore/analyses/causes/index.js'
 import { modelKind } from '../../kernel/index.js'
-import type { LineCoverage, WithUnreached } from '../../runner/causes/index.js'
+import type { LineCoverage, WithUnreached } from '../../runner/check/causes/index.js'
 import type { CheckContext, TargetOutcome } from '../../runner/check/index.js'
 import { changedBaseOf, type Target } from '../../runner/loading/index.js'
 import { isVerbose } from '../../runner/platform/index.js'

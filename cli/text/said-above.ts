@@ -1,5 +1,5 @@
 /** What a drawn counterexample has already said about the verdicts below it. */
-import { counterexampleNotes } from '../../runner/counterexamples/index.js'
+import { counterexampleNotes } from '../../runner/check/counterexamples/index.js'
 import { expectedViolationReason } from '../../runner/loading/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import { groupBySchedule, type TargetFindings } from './counterexample-text.js'

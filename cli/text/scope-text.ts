@@ -5,7 +5,8 @@ import { DEPTH_DEFAULT, schedulerDefault } from '../../explore/index.js'
 import { isQuiescenceProperty, isReachability } from '../../kernel/base/property-kinds/index.js'
 import { isLiveness } from '../../properties/index.js'
 import { FAILURE_PROPERTIES } from '../../properties/kinds/failures/index.js'
-import type { WithUnreached } from '../../runner/causes/index.js'
+import type { WithUnreached } from '../../runner/check/causes/index.js'
+import { laterStatesText } from '../../runner/check/deadlines/index.js'
 import {
   BAIL,
   type CheckContext,
@@ -17,6 +18,7 @@ import {
   isSkippedByBail,
   type TargetOutcome,
 } from '../../runner/check/index.js'
+import { type FaultTrials, settingOf } from '../../runner/check/suggestions/index.js'
 import {
   assumptionPhrases,
   constraintQualifier,
@@ -35,10 +37,8 @@ import {
   unprovedPasses,
   worldsText,
 } from '../../runner/check/wording/index.js'
-import { laterStatesText } from '../../runner/deadlines/index.js'
 import { configName } from '../../runner/loading/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
-import { type FaultTrials, settingOf } from '../../runner/suggestions/index.js'
 import { skippedDeadlinesTexts, unreachedConstantsTexts } from '../../runner/summary/index.js'
 import { count, escapeInvisible } from '../../traces/render/index.js'
 import { coverageLines } from './coverage-text.js'

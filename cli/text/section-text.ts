@@ -3,6 +3,7 @@
 import { isLiveness, isReachability, isScript } from '../../kernel/base/property-kinds/index.js'
 import { protocolName } from '../../kernel/index.js'
 import { levelsAmong } from '../../properties/oracles/lattices/index.js'
+import { hasThrown } from '../../runner/check/counterexamples/index.js'
 import {
   type CheckContext,
   type CheckedProperty,
@@ -17,7 +18,6 @@ import {
   type TargetOutcome,
 } from '../../runner/check/index.js'
 import { passText } from '../../runner/check/wording/index.js'
-import { hasThrown } from '../../runner/counterexamples/index.js'
 import { configName, expectedViolationReason } from '../../runner/loading/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { isVerbose } from '../../runner/platform/index.js'

@@ -1,5 +1,5 @@
 /** The lines that `explain` suggests looking at, each with its evidence. A change that passes is never called a fix. */
-import type { ExplainOutput } from '../../runner/causes/index.js'
+import type { ExplainOutput } from '../../runner/explain/index.js'
 import { isVerbose } from '../../runner/platform/index.js'
 import { codeLineText, conditionText } from '../../traces/index.js'
 import { count, durableNote, escapeInvisible, penFor, truncateToWidth, withCommas } from '../../traces/render/index.js'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { exhaustMachine } from '../../test/machines.js'
+import { exhaustMachine } from '../../test/searches/machines.js'
 import { compactionSuite } from './compaction.js'
 import { migrationSuite } from './migration.js'
 

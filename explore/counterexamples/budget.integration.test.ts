@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { AnyProtocol, AnyView } from '../../kernel/index.js'
 import { always } from '../../properties/index.js'
-import { erased, ToyState, toy, toyWords } from '../../test/protocols.js'
+import { erased, ToyState, toy, toyWords } from '../../test/protocols/minimal.js'
 import { SHRINK_SHARES, ShrinkBudget } from '../../traces/shrink/index.js'
 import { Sampler } from '../random/sample/sampler.js'
 import { buildCounterexample } from './counterexample.js'

@@ -1,7 +1,7 @@
 /** Event kinds: filtering by kind, and substituting nodes. */
 import { expect, test } from 'vitest'
 import { EVENT, eventOf, Run, System } from '../../kernel/index.js'
-import { pingPong } from '../../test/protocols.js'
+import { pingPong } from '../../test/protocols/minimal.js'
 import { filterOf, kindsOf, linkOf, linksOf, withNode } from './event-kinds.js'
 
 test('a filter allows the kinds of a run, regardless of payload, in any system of the configuration', () => {

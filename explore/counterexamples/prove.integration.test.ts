@@ -1,7 +1,7 @@
 /** Proofs of shortest counterexamples, for the planted bugs whose searches are small. */
 import { describe, expect, it } from 'vitest'
 import { catalogue } from '../../properties/index.js'
-import { tries } from '../../test/thorough.js'
+import { tries } from '../../test/harness/thorough.js'
 import { replayTrace, systemOf, type Trace } from '../../traces/index.js'
 import { Judge } from '../judging/judge.js'
 import { Sampler } from '../random/sample/sampler.js'

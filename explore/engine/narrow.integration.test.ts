@@ -6,8 +6,8 @@ import seedrandom from 'seedrandom'
 import { expect, test } from 'vitest'
 import { each, oneOf, range, variables } from '../../kernel/machine/index.js'
 import { always, machineSuite } from '../../properties/index.js'
-import { createSearchWorkers } from '../../runner/exhaust/search-threads.js'
-import { exhaustMachine } from '../../test/machines.js'
+import { createSearchWorkers } from '../../runner/search/threads.js'
+import { exhaustMachine } from '../../test/searches/machines.js'
 import { TRAIT } from './engine.js'
 
 const CELLS = range(0, 6)

@@ -6,7 +6,7 @@ import { type ViewOf, vocabulary } from '../../kernel/index.js'
 import { impatientParticipant, twoPhaseCommit } from '../../models/two-phase-commit/index.js'
 import { always, finallyHolds } from '../../properties/index.js'
 import { twoPhaseCommitSuite } from '../../properties/suites/two-phase-commit/suite.js'
-import { runDetails } from '../../test/run-details.js'
+import { runDetails } from '../../test/searches/run-details.js'
 import { schedules } from '../walks/schedules.js'
 import { assertHolds, runOf, Violation } from './assert-holds.js'
 

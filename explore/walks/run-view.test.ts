@@ -5,7 +5,7 @@ import { checkHistory, linearizable, register } from '../../checkers/index.js'
 import type { AnyView, Run, ViewOf } from '../../kernel/index.js'
 import { quorumStore } from '../../models/quorum-store/index.js'
 import { snapshotIsolation } from '../../models/snapshot-isolation/index.js'
-import { runDetails } from '../../test/run-details.js'
+import { runDetails } from '../../test/searches/run-details.js'
 import { runOf } from '../random/assert-holds.js'
 import { schedules } from './schedules.js'
 

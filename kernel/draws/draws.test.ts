@@ -1,7 +1,7 @@
 /** fast-check's own runner is the reference. */
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { runDetails } from '../../test/run-details.js'
+import { runDetails } from '../../test/searches/run-details.js'
 import { drawValues, findDraw } from './index.js'
 
 const lists = fc.array(fc.integer(), { maxLength: 20 })

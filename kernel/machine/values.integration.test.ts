@@ -4,7 +4,7 @@ import { isDeepStrictEqual } from 'node:util'
 import * as fc from 'fast-check'
 import { Map as ImmutableMap, Set as ImmutableSet, List, OrderedSet, Record } from 'immutable'
 import { describe, expect, test } from 'vitest'
-import { errorOf } from '../../test/bad-models.js'
+import { errorOf } from '../../test/protocols/bad-models.js'
 import type { Json } from '../base/json.js'
 import { ANY, anyValue, each, type Func, MachineSystem, oneOf, type Subset, subsetOf, variables } from './index.js'
 

@@ -1,8 +1,8 @@
 /** Variants, which replace entries of a protocol, and may add state fields, messages and timers. */
 import { Record } from 'immutable'
 import { expect, test } from 'vitest'
-import { erased, ToyState } from '../../test/protocols.js'
-import { Steered } from '../../test/runs.js'
+import { erased, ToyState } from '../../test/protocols/minimal.js'
+import { Steered } from '../../test/protocols/runs.js'
 import { declarationOf } from '../guards/index.js'
 import { ModelError, protocolName, vocabulary, vocabularyOf } from '../index.js'
 import { baseOf } from './provenance.js'

@@ -1,10 +1,10 @@
 /** Views, and the memoisation of functions of views. */
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { allModels } from '../../test/models.js'
-import { counters, erased, ToyState, toy, toyWords } from '../../test/protocols.js'
-import { randomRun, Steered } from '../../test/runs.js'
-import { tries } from '../../test/thorough.js'
+import { tries } from '../../test/harness/thorough.js'
+import { counters, erased, ToyState, toy, toyWords } from '../../test/protocols/minimal.js'
+import { randomRun, Steered } from '../../test/protocols/runs.js'
+import { allModels } from '../../test/protocols/shipped.js'
 import {
   type AnyProtocol,
   type AnyView,

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { errorOf, go, wrong } from '../../test/bad-models.js'
-import { erased, type Toy, ToyState, toy, toyWords } from '../../test/protocols.js'
-import { Steered } from '../../test/runs.js'
+import { errorOf, go, wrong } from '../../test/protocols/bad-models.js'
+import { erased, type Toy, ToyState, toy, toyWords } from '../../test/protocols/minimal.js'
+import { Steered } from '../../test/protocols/runs.js'
 import { System, vocabulary } from '../index.js'
 
 const { next, choose } = toyWords

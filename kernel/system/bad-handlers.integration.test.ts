@@ -3,9 +3,9 @@ import * as fc from 'fast-check'
 import { Record } from 'immutable'
 import { expect, test } from 'vitest'
 import { schedules } from '../../explore/walks/schedules.js'
-import { errorOf, go, tick, whenItTicks, wrong } from '../../test/bad-models.js'
-import { erased, ToyState, toy, toyWords } from '../../test/protocols.js'
-import { randomRun, Steered } from '../../test/runs.js'
+import { errorOf, go, tick, whenItTicks, wrong } from '../../test/protocols/bad-models.js'
+import { erased, ToyState, toy, toyWords } from '../../test/protocols/minimal.js'
+import { randomRun, Steered } from '../../test/protocols/runs.js'
 import { type AnyProtocol, ModelError, replayEnabled, replayExactly, System } from '../index.js'
 
 const { next, send, setTimer, complete, choose } = toyWords

@@ -1,8 +1,8 @@
 import { Map as ImmutableMap, List, OrderedMap, Range, Record, Stack } from 'immutable'
 import { afterEach, beforeEach, expect, test, vi } from 'vitest'
-import { errorOf, tick, whenItTicks, wrong } from '../../test/bad-models.js'
-import { erased, ToyState, toy, toyWords } from '../../test/protocols.js'
-import { Steered } from '../../test/runs.js'
+import { errorOf, tick, whenItTicks, wrong } from '../../test/protocols/bad-models.js'
+import { erased, ToyState, toy, toyWords } from '../../test/protocols/minimal.js'
+import { Steered } from '../../test/protocols/runs.js'
 import { System } from '../index.js'
 
 const { next, send, setTimer } = toyWords

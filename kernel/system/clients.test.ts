@@ -1,7 +1,7 @@
 /** Clients, their operations, and the recorded history. */
 import { expect, test } from 'vitest'
-import { type ToyState, toy, toyWords } from '../../test/protocols.js'
-import { Steered } from '../../test/runs.js'
+import { type ToyState, toy, toyWords } from '../../test/protocols/minimal.js'
+import { Steered } from '../../test/protocols/runs.js'
 
 const { next, send, setTimer, complete, fail } = toyWords
 const go = (client = 'client1', value?: number) =>

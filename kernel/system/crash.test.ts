@@ -1,7 +1,7 @@
 /** The effects of crashes and restarts on state, timers, messages and clients. */
 import { expect, test } from 'vitest'
-import { ToyState, toy, toyWords } from '../../test/protocols.js'
-import { Steered } from '../../test/runs.js'
+import { ToyState, toy, toyWords } from '../../test/protocols/minimal.js'
+import { Steered } from '../../test/protocols/runs.js'
 
 const { next, send, setTimer, complete } = toyWords
 const crash = (node = 'node') => ({ type: 'crash', node }) as const

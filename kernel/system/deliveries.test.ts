@@ -1,8 +1,8 @@
 /** Networks that deliver repeatedly, and networks that keep ignored messages. */
 import { expect, test } from 'vitest'
-import { errorOf } from '../../test/bad-models.js'
-import { erased, ToyState, toy, toyWords } from '../../test/protocols.js'
-import { Steered } from '../../test/runs.js'
+import { errorOf } from '../../test/protocols/bad-models.js'
+import { erased, ToyState, toy, toyWords } from '../../test/protocols/minimal.js'
+import { Steered } from '../../test/protocols/runs.js'
 import { isQuiescent, System } from '../index.js'
 
 const { next, send, choose, complete } = toyWords

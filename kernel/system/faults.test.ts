@@ -1,8 +1,8 @@
 /** Faults other than crashes and losses. Each has a protocol that it breaks and that weaker faults do not. */
 import { Record } from 'immutable'
 import { expect, test } from 'vitest'
-import { sorted, successorsOf } from '../../test/breadth-first.js'
-import { ballot, dispatcher, greeting, hasty, lease, watchdog } from '../../test/fault-protocols.js'
+import { ballot, dispatcher, greeting, hasty, lease, watchdog } from '../../test/protocols/faults.js'
+import { sorted, successorsOf } from '../../test/reference/breadth-first.js'
 import {
   type AnyProtocol,
   type AnyView,

@@ -1,8 +1,8 @@
 /** Reproduces published state counts by enumerating the kernel's transitions. */
 import { Map, Record } from 'immutable'
 import { expect, test } from 'vitest'
-import { reachable } from '../../test/breadth-first.js'
-import { erased, pingPong } from '../../test/protocols.js'
+import { erased, pingPong } from '../../test/protocols/minimal.js'
+import { reachable } from '../../test/reference/breadth-first.js'
 import { type AnyProtocol, type NodeId, System, vocabulary } from '../index.js'
 
 test('lossless ping-pong up to 5 has 11 states, as Stateright counts them', () => {

@@ -2,7 +2,7 @@
 
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { precedence, written } from '../../test/reference-state.js'
+import { precedence, written } from '../../test/reference/state.js'
 import type { HistoryEvent } from '../base/history-event.js'
 import { Histories } from './histories.js'
 

@@ -1,8 +1,8 @@
 /** Scheduled events: each event has one description, which resolves back to it. */
 import { expect, test } from 'vitest'
-import { allModels } from '../../test/models.js'
-import { counters, stream } from '../../test/protocols.js'
-import { randomRun, Steered } from '../../test/runs.js'
+import { counters, stream } from '../../test/protocols/minimal.js'
+import { randomRun, Steered } from '../../test/protocols/runs.js'
+import { allModels } from '../../test/protocols/shipped.js'
 import {
   type AnyProtocol,
   describe as named,

@@ -1,7 +1,7 @@
 /** Loss, duplication, order, partitions, timers, choices, and the budget of each. */
 import { expect, test } from 'vitest'
-import { stream, ToyState, toy, toyWords } from '../../test/protocols.js'
-import { Steered } from '../../test/runs.js'
+import { stream, ToyState, toy, toyWords } from '../../test/protocols/minimal.js'
+import { Steered } from '../../test/protocols/runs.js'
 
 const { next, send, setTimer, cancelTimer, choose } = toyWords
 const note = (text: string) => ({ type: 'note', text }) as const

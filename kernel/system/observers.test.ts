@@ -1,9 +1,9 @@
 /** Observers see every node event, and cannot affect the run. */
 import { List, Record } from 'immutable'
 import { expect, test } from 'vitest'
-import { reachable } from '../../test/breadth-first.js'
-import { erased, type Toy, ToyState, toyWords } from '../../test/protocols.js'
-import { Steered } from '../../test/runs.js'
+import { erased, type Toy, ToyState, toyWords } from '../../test/protocols/minimal.js'
+import { Steered } from '../../test/protocols/runs.js'
+import { reachable } from '../../test/reference/breadth-first.js'
 import { System, viewOf } from '../index.js'
 
 const { next, send, setTimer, complete, protocol, role } = toyWords

@@ -1,7 +1,7 @@
 /** Quiescence: a positive and a negative case for each condition. */
 import { expect, test } from 'vitest'
-import { ToyState, toy, toyWords } from '../../test/protocols.js'
-import { Steered } from '../../test/runs.js'
+import { ToyState, toy, toyWords } from '../../test/protocols/minimal.js'
+import { Steered } from '../../test/protocols/runs.js'
 import { isQuiescent, type ScheduledEvent } from '../index.js'
 
 const { next, send, setTimer, complete, choose } = toyWords

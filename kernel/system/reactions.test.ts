@@ -1,6 +1,6 @@
 /** Handlers with many outcomes. */
 import { expect, test } from 'vitest'
-import { erased, ToyState, toy, toyWords } from '../../test/protocols.js'
+import { erased, ToyState, toy, toyWords } from '../../test/protocols/minimal.js'
 import { NARROW_OUTCOMES_MAX } from '../base/wide-work.js'
 import { Run, System } from '../index.js'
 

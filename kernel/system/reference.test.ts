@@ -3,12 +3,12 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { twoPhaseCommit } from '../../models/two-phase-commit/index.js'
-import { breadthFirst, decoded, sorted, successorsOf } from '../../test/breadth-first.js'
-import { counters, erased, pingPong, stream } from '../../test/protocols.js'
-import { randomProtocols } from '../../test/random-protocol.js'
-import { Reference } from '../../test/reference.js'
-import { canonical } from '../../test/reference-state.js'
-import { tries } from '../../test/thorough.js'
+import { tries } from '../../test/harness/thorough.js'
+import { counters, erased, pingPong, stream } from '../../test/protocols/minimal.js'
+import { randomProtocols } from '../../test/protocols/random.js'
+import { breadthFirst, decoded, sorted, successorsOf } from '../../test/reference/breadth-first.js'
+import { Reference } from '../../test/reference/implementation.js'
+import { canonical } from '../../test/reference/state.js'
 import { type AnyProtocol, type State, System } from '../index.js'
 
 interface Options {

@@ -1,8 +1,8 @@
 /** Replacing the workload of a protocol. */
 import { List } from 'immutable'
 import { expect, test } from 'vitest'
-import { erased, type ToyState, toy, toyWords } from '../../test/protocols.js'
-import { Steered } from '../../test/runs.js'
+import { erased, type ToyState, toy, toyWords } from '../../test/protocols/minimal.js'
+import { Steered } from '../../test/protocols/runs.js'
 import { System } from '../index.js'
 
 const { next, complete } = toyWords

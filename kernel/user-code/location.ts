@@ -17,7 +17,9 @@ const FRAME =
 const WRAPPER_NAME = /^guarded[A-Z]/
 const WRAPPER_FRAME = /^\s+at ([\w$ ]+\.)?guarded[A-Z]/
 const isOutsideImmutable = (file: string): boolean => !/\/node_modules\/immutable\/|\/immutable(\.\w+)?\.js$/.test(file)
-const LIBRARY_FOLDER = /^(dist[^/]*|api|checkers|explore|kernel|models|programs|properties|runner|systems|traces)\//
+/** The models that the tests of a leaf define count as the user's code. */
+const LIBRARY_FOLDER =
+  /^(dist[^/]*|api|checkers|explore|kernel|models|properties|real-code|real-systems|runner|sharding|traces)\/(?!test\/)/
 
 export function captureStack(callee: Callee, limit = 24): StackHolder {
   const holder: { stack?: string } = {}

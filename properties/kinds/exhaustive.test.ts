@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { counters } from '../../test/protocols.js'
+import { counters } from '../../test/protocols/minimal.js'
 import type { ExhaustiveOptions } from './exhaustive.js'
 import { always } from './property.js'
 import { exhaustiveProperties, suite } from './suite.js'

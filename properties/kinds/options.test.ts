@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { toy, toyWords } from '../../test/protocols.js'
+import { toy, toyWords } from '../../test/protocols/minimal.js'
 import { always } from './property.js'
 import { suite } from './suite.js'
 

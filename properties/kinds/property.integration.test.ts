@@ -4,8 +4,8 @@ import { expect, test } from 'vitest'
 import { Judge } from '../../explore/judging/judge.js'
 import { type AnyView, System, viewOf } from '../../kernel/index.js'
 import { raft } from '../../models/raft/index.js'
-import { erased } from '../../test/protocols.js'
-import { randomRun } from '../../test/runs.js'
+import { erased } from '../../test/protocols/minimal.js'
+import { randomRun } from '../../test/protocols/runs.js'
 import { type AnyProperty, always, forEachNode, forEachPair } from '../index.js'
 
 interface Server {

@@ -1,12 +1,13 @@
 /**
  * Adds two remarks to the outcome of a variant or an edited copy, after the check has ended. `withEffects` says whether
  * any step differed from the base's, since a pass says little about a change that never took effect. `withChanges` says
- * which guarantees the change gained, and what it costs. `runner/change/` computes both.
+ * which guarantees the change gained, and what it costs. `runner/check/change/` computes both.
  */
-import { type EffectWatch, measureChange } from '../change/index.js'
+
 import { isVerbose } from '../platform/verbose.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
+import { type EffectWatch, measureChange } from './change/index.js'
 import { hasUnexpectedViolation } from './goal.js'
 import type { CheckPlan } from './plan.js'
 import { plannedTargets } from './planned-targets.js'

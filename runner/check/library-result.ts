@@ -2,7 +2,7 @@
  * Runs a check for the library functions `check` and `merge`, with or without `vary`. Their result is the JSON report
  * of the command line, with the traces of the counterexamples attached.
  */
-import type { WithTraces } from '../counterexamples/result.js'
+import type { WithTraces } from '../loading/library-arguments.js'
 import { attachTraces } from '../loading/library-arguments.js'
 import type { RunProgress } from '../options/types.js'
 import type { WorkerPool } from '../workers/pool.js'

@@ -1,7 +1,7 @@
 /** Adds up the work of all targets for the progress display. No result depends on it. */
 import type { BatchResult } from '../../explore/index.js'
 import type { RunProgress } from '../options/types.js'
-import type { GuidedListener } from './guided/searches.js'
+import type { GuidedListener } from './guided/progress.js'
 
 export class ProgressCounter {
   readonly #counts: { -readonly [Name in keyof RunProgress]: RunProgress[Name] }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { raft } from '../../models/raft/index.js'
-import { counters } from '../../test/protocols.js'
+import { counters } from '../../test/protocols/minimal.js'
 import { areAllProved } from './proof.js'
 
 const properties = [{ name: 'safe', kind: 'always', expected: 'holds', verdict: 'valid' }]

@@ -5,21 +5,22 @@ import type { RemedyAdvice } from '../../explore/analyses/advice/index.js'
 import type { Restriction } from '../../explore/bounded/index.js'
 import type { ReductionDeclaration } from '../../explore/exhaustive/explicit/reduction/index.js'
 import type { CoverageReport, PropertyVerdict } from '../../explore/index.js'
+import type { ScenarioSummary } from '../../explore/vary/index.js'
 import type { Unexercised } from '../../explore/verdicts/unexercised/index.js'
 import type { AssumptionAdvice } from '../../kernel/base/assumption-advice/index.js'
 import type { ModelWarning } from '../../kernel/guards/index.js'
+import type { Json } from '../../kernel/index.js'
 import type { Trace } from '../../traces/index.js'
-import type { ChangeEffect, ChangeOutput } from '../change/result.js'
-import type { LassoLengths } from '../counterexamples/result.js'
 import type { CheckFileOutput } from '../loading/project-result.js'
 import type { Assumption } from '../summary/assumption.js'
+import type { ChangeEffect, ChangeOutput } from '../summary/change-result.js'
+import type { LassoLengths } from '../summary/lasso-lengths.js'
 import type { OnlyLemmas } from '../summary/lemma-result.js'
 import type { ProgressGap } from '../summary/progress-gap.js'
 import type { ProofLimits } from '../summary/proof-limits.js'
 import type { BlameOutput } from './blame/result.js'
 import type { GuidedOrigin, GuidedOutput } from './guided/result.js'
 import type { ToleranceOutput } from './tolerance/result.js'
-import type { VariedOutput } from './vary/result.js'
 
 /** The result of `check`, and the output of `faultline check --json`. */
 export interface CheckOutput {
@@ -262,5 +263,46 @@ export interface ProvedScopeOutput {
   /** The `sometimes` properties that need a larger scope. */
   readonly unreached: readonly string[]
   /** Repeats the search. */
+  readonly command?: string
+}
+
+export interface VariedOutput extends ScenarioSummary {
+  /** `protocol` or `protocol/variant`. */
+  readonly target: string
+  /** For a planted bug, whether it was caught; otherwise whether no scenario failed. Null if that is undecided. */
+  readonly asExpected: boolean | null
+  readonly seed: number
+  /** The limits: scenarios, runs per scenario, and steps per run. */
+  readonly bounds: { readonly scenarios: number; readonly runs: number; readonly depth: number }
+  readonly failure?: ScenarioFailureOutput
+  /** For a variant or an edited copy without a failure: whether its change took effect in some scenario. */
+  readonly changeEffect?: ChangeEffect
+  /** The larger worlds that followed the scenarios. One that fails the check is among `targets` instead. */
+  readonly worlds?: WorldsOutput
+  /** For each named configuration that was checked with higher bounds. One that fails the check is among `targets` instead. */
+  readonly raisedBounds?: readonly RaisedBoundsOutput[]
+}
+
+export interface ScenarioFailureOutput {
+  /** Its number among the generated scenarios, from 0. */
+  readonly scenario: number
+  /** The number of times that fast-check made it smaller. */
+  readonly shrinks: number
+  /** The violated property. Absent if the model threw an error. */
+  readonly property?: string
+  readonly error?: string
+  /** Options of `check` that reproduce the failure. */
+  readonly options: {
+    readonly config: string | object
+    readonly faults?: Readonly<Record<string, number | null>>
+    readonly workload?: readonly (readonly Json[])[]
+    readonly property?: string
+    readonly seed: number
+    readonly path?: number
+    readonly runs?: number
+    readonly depth?: number
+    readonly scheduler?: string
+  }
+  /** The same as a command. Absent for suite objects. */
   readonly command?: string
 }

@@ -8,14 +8,7 @@
  */
 
 import { PHASE_BUDGETS } from './budgets.js'
-import type { SamplingPlan, SharedLimits } from './sampling-plan.js'
-
-/** The limits of a round. They are totals, which include the runs and guided steps of the earlier rounds. */
-export interface RoundLimits {
-  readonly runs: number
-  readonly states: number
-  readonly guidedSteps: number
-}
+import type { RoundLimits, SamplingPlan, SharedLimits } from './sampling-plan.js'
 
 /**
  * The plan of a target, with its limits lowered to those of one round. A search whose limit is 0 is skipped in this

@@ -5,16 +5,16 @@
  * result itself.
  */
 
-import { EffectWatch } from '../change/index.js'
-import { withUnreachedConstants } from '../constants/index.js'
-import { otherRunSaver, traceSaver } from '../counterexamples/save-traces.js'
 import type { RunProgress } from '../options/types.js'
 import type { RunSummary } from '../summary/index.js'
 import type { WorkerPool } from '../workers/pool.js'
 import { withinLimit } from '../workers/within-limit.js'
 import { addBlame, type BlameRequest } from './blame/add-blame.js'
+import { EffectWatch } from './change/index.js'
 import { withChanges, withEffects } from './changes.js'
 import { checkTargets } from './check-targets.js'
+import { withUnreachedConstants } from './constants/index.js'
+import { otherRunSaver, traceSaver } from './counterexamples/save-traces.js'
 import type { DetailSelector, ViolationsSoFar } from './early-violations.js'
 import type { CheckFlags } from './options.js'
 import { type CheckPlan, checkPlan } from './plan.js'

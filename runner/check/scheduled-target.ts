@@ -2,13 +2,14 @@
  * One target among the others of a check. `TargetCheck` knows only its own target. This adds what depends on the others: its share of
  * the effort, what the first search of its suite found, and the place of its counterexamples in the output.
  */
-import { addCode } from '../causes/add-code.js'
-import { addAdvice } from '../counterexamples/advice.js'
+
 import type { Target } from '../loading/targets.js'
 import type { JobRunner } from '../workers/deadline.js'
 import { configurationTrial } from './assuming/configuration-trial.js'
 import { withBackgroundBudgets } from './background-budgets.js'
+import { addCode } from './causes/add-code.js'
 import type { CheckInputs } from './check-state.js'
+import { addAdvice } from './counterexamples/advice.js'
 import type { DetailSelector, ViolationsSoFar } from './early-violations.js'
 import type { FirstOutcome } from './first-search/run.js'
 import { breaksContract, endsCheck, hasUnexpectedViolation } from './goal.js'

@@ -3,8 +3,6 @@
  * each target it says what the passes rest on: how many are proofs, how far those reach, and what they assume.
  */
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
-import { hasThrown } from '../counterexamples/assertions.js'
-import { limitProof } from '../deadlines/index.js'
 import {
   type Assumption,
   assumptionsOf,
@@ -13,6 +11,8 @@ import {
   summarise,
   type TargetResult,
 } from '../summary/index.js'
+import { hasThrown } from './counterexamples/assertions.js'
+import { limitProof } from './deadlines/index.js'
 import { isPassProved, proofConditionOf } from './proof.js'
 import { type CheckContext, countsTowardsVerdict } from './report-context.js'
 import { isSkipped, isTargetSkipped } from './skipped.js'

@@ -3,8 +3,8 @@
  * The headline (`runner/summary/`) and the reports take this from here, so that they agree on what was proved.
  */
 import { isLiveness, isReachability } from '../../kernel/base/property-kinds/index.js'
+import { limitProof } from '../check/deadlines/index.js'
 import { proofConditionOf } from '../check/proof.js'
-import { limitProof } from '../deadlines/index.js'
 import { type Assumption, assumptionsOf, type PassEvidence } from '../summary/index.js'
 import type { ExhaustOutcome } from './outcome.js'
 import type { SearchPlan } from './plan.js'

@@ -8,13 +8,13 @@ import {
 } from '../../explore/verdicts/unexercised/index.js'
 import { type AnyScript, scriptsFor } from '../../properties/internal.js'
 import { ASSERTIONS_HOLD } from '../../properties/kinds/failures/index.js'
-import type { UntestedChange } from '../change/result.js'
+import type { AdvisedOutcome } from '../check/counterexamples/advice.js'
 import type { CheckedProperty } from '../check/result.js'
 import type { TargetOutcome } from '../check/target-outcome.js'
-import type { AdvisedOutcome } from '../counterexamples/advice.js'
 import { applicableScripts, type Target } from '../loading/targets.js'
+import type { SearchResult } from '../search/search.js'
+import type { UntestedChange } from '../summary/change-result.js'
 import type { SearchPlan } from './plan.js'
-import type { SearchResult } from './search.js'
 
 type SharedFields = 'verdict' | 'asExpected' | 'unexercised' | 'direct' | 'seconds' | 'change' | 'changeEffect'
 

@@ -1,69 +1,29 @@
 /**
  * Turns the arguments of `exhaust` into a plan: the target, the properties to search for, and the request that a worker
  * executes. Where the suite declares a search of the configuration, its budgets and reductions are the defaults.
- * `check` plans its liveness searches here too, with `boundedSearchPlan`.
  */
 
 import { resolve } from 'node:path'
-import { type Reductions, reductionsFor, type SearchLimits, type SearchOrder } from '../../explore/exhaustive/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { isShipped, predicateOf } from '../../kernel/index.js'
 import { isSearchedIn } from '../../properties/internal.js'
 import { isDeadlockProperty } from '../../properties/kinds/deadlock/index.js'
-import { currentHost } from '../host/index.js'
+import { requiresProof } from '../check/proofs/index.js'
+import { type ScriptPlan, scriptPlan } from '../check/scripts/index.js'
 import { isAcceptedAt } from '../loading/accepted.js'
-import { expectApplicableFaults, type FaultBudgets } from '../loading/fault-budgets.js'
+import { expectApplicableFaults } from '../loading/fault-budgets.js'
 import { isSelectedByName } from '../loading/property-selection.js'
 import { hasShippedExpectation } from '../loading/shipped-expectations.js'
 import { expectedViolationReason, namedTarget, type Target } from '../loading/targets.js'
 import { inapplicableOptions } from '../options/modes.js'
 import { UsageError } from '../platform/errors.js'
-import { requiresProof } from '../proofs/index.js'
-import { type ScriptPlan, scriptPlan } from '../scripts/index.js'
+import { type CheckpointRequest, defaultSearchOf, type TargetSearch } from '../search/request.js'
 import { EXHAUST_MODES } from './modes.js'
 import type { ExhaustFlags } from './options.js'
 
-/** The folder in which a search is saved periodically, or from which it is resumed. */
-export interface CheckpointRequest {
-  readonly folder: string
-  readonly isResumed: boolean
-}
-
-/** The parameters that are sent to the search worker. */
-export interface SearchRequest {
-  /** Number of search threads. */
-  readonly workers: number
-  readonly checkpoint: CheckpointRequest | undefined
-  /** The folder to which states spill when memory is full. */
-  readonly disk: string | undefined
-  readonly limits: SearchLimits
-  /** See `ModelCheckerOptions`. */
-  readonly wideWorkMax?: number
-  /** Report the search of the requested scope even if it was cut short, and never a smaller one (`shared-bound.ts`). */
-  readonly keepsScope?: true
-  /** Continue after the first violation until every property is decided. */
-  readonly untilDecided: boolean
-  readonly order: SearchOrder | 'symbolic' | 'auto'
-  /** Continue after the first violation until this property is decided. */
-  readonly until: string | undefined
-  /** Continue while only the properties with these names are violated. It is not part of a checkpoint's identity. */
-  readonly searchesPast?: readonly string[]
-  readonly reductions: Reductions
-  /** Debug mode: reduce nothing, and verify the declarations. */
-  readonly checkReductions: boolean
-  readonly memoryLimitBytes: number
-  /** Return a witness trace for each `sometimes`. */
-  readonly showsReached: boolean
-  /** Compute the outline of the state space for a page, which takes a second pass. */
-  readonly outline: boolean
-}
-
-export interface SearchPlan {
-  readonly target: Target
-  readonly faults: FaultBudgets
+export interface SearchPlan extends TargetSearch {
   /** Whether this is the search that the suite declares, without overriding flags. */
   readonly isDeclared: boolean
-  readonly request: SearchRequest
   readonly scripts: ScriptPlan
   /** Properties of the suite that are left out, because the resumed checkpoint was written without them. */
   readonly notInCheckpoint?: Target['properties']
@@ -76,15 +36,8 @@ export interface NamedSearchPlan extends SearchPlan {
   readonly word: string
 }
 
-/** Default share of the machine's memory that a search may use. */
-const MEMORY_SHARE = 0.7
-
 /** The default limit for following a script. That search keeps its states on the heap, so it is not unlimited. */
 const SCRIPT_STATES = 1_000_000
-
-/** The outcomes of wide calls that a search of `check` may compute for each state of its limit, and whatever that limit is. */
-const WIDE_WORK_PER_STATE = 16
-const WIDE_WORK_MIN = 2_000_000
 
 /** Flags that make a search differ from the declared one. */
 const OVERRIDING_FLAGS = ['property', 'depth', 'states', 'faults', 'all', 'reductions', 'checkReductions'] as const
@@ -139,7 +92,7 @@ async function searchedTarget(word: string, flags: ExhaustFlags): Promise<Target
   const target = await namedTarget(word, 'exhaust', { ...flags, exhaustive: true })
   const { resume, checkpoint, config } = flags
   if (!resume || checkpoint === undefined || config !== undefined || target.inheritedScopes === undefined) return target
-  const saved = (await import('./checkpoints.js')).savedSearchIn(checkpoint)?.config
+  const saved = (await import('../search/checkpoints.js')).savedSearchIn(checkpoint)?.config
   const [first] = Object.keys(target.protocol.definition.configs)
   if (first === undefined || saved !== first || target.config === first) return target
   return namedTarget(word, 'exhaust', { ...flags, config: first, exhaustive: true })
@@ -167,7 +120,7 @@ function propertiesLeftToCheck(
  */
 async function propertiesAddedSinceCheckpoint(target: Target, flags: ExhaustFlags): Promise<Target['properties']> {
   if (!flags.resume || flags.checkpoint === undefined || requiresProof(target)) return []
-  const { savedSearchIn } = await import('./checkpoints.js')
+  const { savedSearchIn } = await import('../search/checkpoints.js')
   const saved = savedSearchIn(flags.checkpoint)?.properties ?? []
   // A checkpoint with a single property was probably written with `--property`. The others are then not new, and the
   // user has to repeat that option.
@@ -177,34 +130,24 @@ async function propertiesAddedSinceCheckpoint(target: Target, flags: ExhaustFlag
   return isSubset && isUpgrade ? added : []
 }
 
-/**
- * Applies the user's budgets on top of those of a declared search. In a scope that a variant inherits, its added timers
- * do not count against the bound on timeouts (`freeTimers`). A bound that the user gives counts every timer.
- */
-function overridden({ freeTimers, ...declared }: NonNullable<FaultBudgets>, given: FaultBudgets): FaultBudgets {
-  return { ...declared, ...(freeTimers && given?.timeout === undefined && { freeTimers }), ...given }
-}
-
 function planTargetSearch(target: Target, flags: ExhaustFlags, shown?: string): SearchPlan {
-  const { properties, exhaustive, caughtBy } = target
   const { depth, states = requiresProof(target) ? undefined : flags.defaultStates, faults, property } = flags
   const cost = target.protocol.definition.runtime?.stepCost ?? 1
+  const search = defaultSearchOf(target, faults)
+  const defaults = search.request
   return {
-    target,
-    faults: exhaustive?.faults === undefined ? faults : overridden(exhaustive.faults, faults),
+    ...search,
     isDeclared: flags.search === 'breadth-first' && OVERRIDING_FLAGS.every((flag) => flags[flag] === undefined),
     scripts: scriptPlan({ states: flags.states ?? Math.ceil(SCRIPT_STATES / cost), cost }),
     request: {
-      // A checkpoint identifies its search by these fields, so their order must not change.
-      reductions: flags.reductions ?? reductionsFor(properties, exhaustive),
-      // The declared search of a planted bug goes on until the property that must catch it is violated, since the bug
-      // may violate others earlier.
-      until: shown ?? (exhaustive === undefined || property !== undefined ? undefined : (caughtBy ?? undefined)),
+      ...defaults,
+      reductions: flags.reductions ?? defaults.reductions,
+      until: shown ?? (property === undefined ? defaults.until : undefined),
       limits: { ...(depth === undefined ? {} : { depth }), ...(states === undefined ? {} : { states }) },
       order: flags.search === 'auto' && needsExplicit(flags) ? 'breadth-first' : flags.search,
       untilDecided: flags.all === true,
       checkReductions: flags.checkReductions === true,
-      memoryLimitBytes: flags.memoryLimit ?? currentHost().memory.available() * MEMORY_SHARE,
+      memoryLimitBytes: flags.memoryLimit ?? defaults.memoryLimitBytes,
       showsReached: flags.show !== undefined,
       outline: flags.html !== undefined,
       workers: flags.workers,
@@ -212,21 +155,6 @@ function planTargetSearch(target: Target, flags: ExhaustFlags, shown?: string): 
       disk: flags.disk && resolve(flags.disk),
     },
   }
-}
-
-/** Plans a single-threaded, breadth-first search of at most `states` states that decides every property. */
-export function boundedSearchPlan(target: Target, faults: FaultBudgets, states: number): SearchPlan {
-  const plan = planTargetSearch(target, {
-    search: 'breadth-first',
-    states,
-    all: true,
-    workers: 1,
-    database: false,
-    ...(faults && { faults }),
-  })
-  // A limit on states alone would let each of them cost a million outcomes.
-  const wideWorkMax = Math.max(WIDE_WORK_MIN, WIDE_WORK_PER_STATE * states)
-  return { ...plan, request: { ...plan.request, wideWorkMax, keepsScope: true } }
 }
 
 function checkpointRequest({ checkpoint, resume = false }: ExhaustFlags): CheckpointRequest | undefined {

@@ -5,18 +5,18 @@
 
 import type { SearchReport } from '../../explore/exhaustive/index.js'
 import { toModel } from '../../explore/exhaustive/model/index.js'
-import { addCode } from '../causes/add-code.js'
-import { LineWatch } from '../causes/line-watch.js'
-import { EffectWatch, measureChange } from '../change/index.js'
+import { addCode } from '../check/causes/add-code.js'
+import { LineWatch } from '../check/causes/line-watch.js'
+import { EffectWatch, measureChange } from '../check/change/index.js'
+import { constantsBeyondScope } from '../check/constants/index.js'
+import { type AdviceFilter, addAdvice } from '../check/counterexamples/advice.js'
+import { traceSaver } from '../check/counterexamples/save-traces.js'
 import { hasUnexpectedViolation } from '../check/goal.js'
 import { proofConditionOf } from '../check/proof.js'
+import { findFailingFaults } from '../check/suggestions/fault-trial.js'
 import type { FailingFaults } from '../check/wording/unchecked.js'
-import { constantsBeyondScope } from '../constants/index.js'
-import { type AdviceFilter, addAdvice } from '../counterexamples/advice.js'
-import { traceSaver } from '../counterexamples/save-traces.js'
 import { currentHost } from '../host/index.js'
 import { outputNamer } from '../platform/output-names.js'
-import { findFailingFaults } from '../suggestions/fault-trial.js'
 import { type RunSummary, summarise } from '../summary/index.js'
 import type { WorkerPool } from '../workers/pool.js'
 import type { Stop } from '../workers/stop.js'
@@ -173,7 +173,7 @@ async function isResumable({ interrupted, report }: ExhaustOutcome, { checkpoint
   const isUnfinished = interrupted !== undefined || report?.end === 'states' || report?.end === 'depth'
   if (checkpoint === undefined || !isUnfinished || (report?.error ?? report?.failedAssertion) !== undefined)
     return false
-  return (await import('./checkpoints.js')).hasCheckpoint(checkpoint)
+  return (await import('../search/checkpoints.js')).hasCheckpoint(checkpoint)
 }
 
 /** For a variant or an edited copy that has not failed, adds whether any step differed from its base's. */

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { isNotFoundError } from '../../checkers/history/error-texts.js'
 import type { Value } from '../../checkers/history/index.js'
 import { type Call, reject } from '../../checkers/index.js'
-import { judgeText, porcupineLog, timedLog, verdictAgainst } from '../../test/own-specification.js'
+import { judgeText, porcupineLog, timedLog, verdictAgainst } from '../../test/histories/own-specification.js'
 
 test.each([
   'key not found',

@@ -2,7 +2,7 @@
 import { readdirSync, statSync } from 'node:fs'
 import { basename, join, resolve } from 'node:path'
 import { ETCD_CLIENT_FILE } from '../../checkers/history/formats/index.js'
-import type { HistorySource } from './sources.js'
+import type { HistorySource } from './source.js'
 
 const CLIENT_FOLDER = /^client-\d+$/
 

@@ -1,7 +1,7 @@
 /** A violation that is certain is reported even if its evidence cannot be built. */
 import { expect, test } from 'vitest'
 import { fileWith } from '../../test/cli/run.js'
-import { takeExplanationFailures } from '../../test/explanation-failures.js'
+import { takeExplanationFailures } from '../../test/harness/explanation-failures.js'
 import { historyJson } from './json.js'
 import { judgeHistoryFile } from './judge.js'
 import { pageFileOf } from './page/history-file.js'

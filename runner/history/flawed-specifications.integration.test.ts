@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { type Operation, readHistory, type Value } from '../../checkers/history/index.js'
 import { linearizable, type OperationSpecification, reject } from '../../checkers/index.js'
-import { judgeAgainst, timedLog } from '../../test/own-specification.js'
+import { judgeAgainst, timedLog } from '../../test/histories/own-specification.js'
 
 type Rules = OperationSpecification<Value>
 

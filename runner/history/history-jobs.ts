@@ -9,7 +9,7 @@ import { judgeHistoryFile, withoutWitnessOrders } from './judge.js'
 import type { FileOutcome, JudgedFile } from './outcome.js'
 import { handleObjectSearchJob } from './parallel.js'
 import { rememberSecretsInHistory } from './secrets.js'
-import type { HistorySource } from './sources.js'
+import type { HistorySource } from './source.js'
 import type { SpecificationReference } from './specification.js'
 
 /** The operations on one object, to be searched from the start. */

@@ -14,7 +14,8 @@ import { plural } from '../../checkers/tally/index.js'
 import { UsageError } from '../platform/errors.js'
 import { chunksOf, expectReadable, readFileHead } from './bytes.js'
 import type { HistoryFlags } from './flags.js'
-import { type HistorySource, historySourceOf } from './sources.js'
+import type { HistorySource } from './source.js'
+import { historySourceOf } from './sources.js'
 
 type HistoryInput = Parameters<typeof readRecorded>[0]
 

@@ -12,7 +12,7 @@ import {
   writeJsonLines,
 } from '../../checkers/history/index.js'
 import { kv, linearizable } from '../../checkers/index.js'
-import { type GivenFlags, verdictsOfFile } from '../../test/one-verdict.js'
+import { type GivenFlags, verdictsOfFile } from '../../test/histories/one-verdict.js'
 import { judgeHistoryFile } from './judge.js'
 import type { FileOutcome } from './outcome.js'
 import { historySourceOf } from './sources.js'

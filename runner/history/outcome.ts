@@ -6,7 +6,7 @@ import type { CheckResult, Evidence } from '../../checkers/index.js'
 import type { CheckerAndSpecification, HistoryCore } from './core.js'
 import type { HistoryFlags } from './flags.js'
 import type { KeyPart } from './key-part.js'
-import type { HistorySource } from './sources.js'
+import type { HistorySource } from './source.js'
 import type { TransactionsOutcome } from './transactions.js'
 
 export interface FileOutcome {

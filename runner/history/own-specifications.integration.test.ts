@@ -18,7 +18,7 @@ import {
   type SequentialSpecification,
 } from '../../checkers/index.js'
 import { TestRandom } from '../../checkers/testing/random.js'
-import { judgeAgainst, porcupineLog, timedLog, verdictAgainst } from '../../test/own-specification.js'
+import { judgeAgainst, porcupineLog, timedLog, verdictAgainst } from '../../test/histories/own-specification.js'
 
 type Fields = Readonly<Record<string, Value>>
 type Answer = (log: readonly Value[], input: Value) => readonly [output: Value, next: readonly Value[]]

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { Value } from '../../checkers/history/index.js'
 import { casRegister, type OperationSpecification, reject } from '../../checkers/index.js'
-import { porcupineLog, timedLog, verdictAgainst } from '../../test/own-specification.js'
+import { porcupineLog, timedLog, verdictAgainst } from '../../test/histories/own-specification.js'
 
 type Rules = OperationSpecification<Value>
 

@@ -6,11 +6,11 @@ import type { BuildFailure } from 'esbuild'
 import { OWN_FOLDER } from '../platform/package-paths.js'
 import type { RunnerHost } from './host.js'
 
-let loader: Promise<typeof import('../loading/compiler/register.js')> | undefined
+let loader: Promise<typeof import('../compiler/register.js')> | undefined
 
 /** Registers the loader on first use, because most commands and workers load no file. */
-function startLoader(): Promise<typeof import('../loading/compiler/register.js')> {
-  loader ??= import('../loading/compiler/register.js').then((module) => {
+function startLoader(): Promise<typeof import('../compiler/register.js')> {
+  loader ??= import('../compiler/register.js').then((module) => {
     module.registerLoader()
     return module
   })
@@ -28,7 +28,7 @@ export const nodeFiles: RunnerHost['files'] = {
     return rejectIfStuck(importSource(path))
   },
   async importInstrumented(path, instrument) {
-    const { requireInstrumented } = await import('../loading/compiler/instrumented.js')
+    const { requireInstrumented } = await import('../compiler/instrumented.js')
     return requireInstrumented(realpathSync(path), instrument)
   },
   async locateError(error, path) {

@@ -1,6 +1,6 @@
 /** Keeps the guards' syntax trees between threads and processes, so that an unchanged model starts without a parser. */
 import { readFileSync } from 'node:fs'
-import { cachedOnDisk } from '../loading/compiler/disk-cache.js'
+import { cachedOnDisk } from '../compiler/disk-cache.js'
 import { BUILD } from '../platform/package-paths.js'
 
 /** Null without a build of the package, as in the sources or in a user's bundle. Nothing then identifies the parser. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { pingPong } from '../../test/protocols.js'
+import { pingPong } from '../../test/protocols/minimal.js'
 import { expectApplicableFaults } from './fault-budgets.js'
 
 test('a misspelt fault is refused, since it would otherwise go unchecked', () => {

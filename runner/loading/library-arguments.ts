@@ -5,7 +5,6 @@ import { protocolName } from '../../kernel/index.js'
 import type { Suite } from '../../properties/index.js'
 import { withInheritedRepairs } from '../../properties/internal.js'
 import { formatTrace, parseTraceOfAny, rememberSecretsInTrace, type Trace } from '../../traces/index.js'
-import type { WithTraces } from '../counterexamples/result.js'
 import { asPrinted, parseArgument } from '../options/library-call.js'
 import { type OptionParser, optionTypes } from '../options/option-types.js'
 import { currentEnvironment, type InMemorySuite } from '../platform/environment.js'
@@ -51,6 +50,14 @@ export async function resolveTarget(
 
 /** Lets `replay` and `shrink` find the model of a returned trace even if no file exports it. */
 const suitesOfTraces = new WeakMap<object, InMemorySuite>()
+
+export interface WithTraces {
+  /**
+   * The counterexamples, for `replay`, `shrink` and `drawTrace`. The property is not enumerable, so the serialised result
+   * equals the output of `--json`.
+   */
+  readonly traces: readonly Trace[]
+}
 
 /** Adds `traces` as a non-enumerable property, so that the result still equals the output of `--json`. */
 export function attachTraces<T extends object>(report: T, traces: readonly Trace[]): T & WithTraces {

@@ -13,7 +13,7 @@ export async function modelFiles(named: readonly string[]): Promise<string[]> {
   const imported = await importedFiles(named)
   const referenced = imported.flatMap(referencedCode).filter((file) => !imported.includes(file))
   const sources = referenced.length === 0 ? imported : await importedFiles([...new Set([...named, ...referenced])])
-  const { findTsconfig } = await import('./compiler/tsconfig.js')
+  const { findTsconfig } = await import('../compiler/tsconfig.js')
   return [...new Set([...sources, ...sources.flatMap((file) => findTsconfig(file)?.sources ?? [])])].sort()
 }
 
@@ -38,7 +38,7 @@ export const IMPORT_SCAN = {
 
 async function importedFiles(named: readonly string[]): Promise<string[]> {
   const { build } = await import('esbuild')
-  const { aliasPlugin } = await import('./compiler/bundler-plugin.js')
+  const { aliasPlugin } = await import('../compiler/bundler-plugin.js')
   const found = new Set(named)
   const collector = {
     name: 'collector',

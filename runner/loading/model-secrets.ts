@@ -3,7 +3,7 @@ import { rememberEnvironment } from '../../kernel/base/secrets/index.js'
 import { rememberSecretsInImports } from '../../kernel/user-code/source/index.js'
 
 export async function rememberSecretsOfModel(file: string): Promise<void> {
-  const { resolveLocal } = await import('./compiler/resolve.js')
+  const { resolveLocal } = await import('../compiler/resolve.js')
   rememberEnvironment()
   rememberSecretsInImports(file, { resolveImport: resolveLocal, includesPrograms: true })
 }

@@ -12,7 +12,6 @@ export const programUrl = (path: string): URL => new URL(`${path}.js`, isBuilt ?
 
 export const TEMPLATE = new URL('cli/init/template/', OWN_FOLDER)
 export const VIEWER = new URL('viewer/', OWN_FOLDER)
-export const SPARK_PYTHON = new URL('runner/sharding/spark/python/', OWN_FOLDER)
 /** Prebuilt bundles for models in pages: see tools/parts.mjs. */
 export const PARTS = new URL('parts/', OWN_FOLDER)
 export const MODEL_NAMES = new URL('parts/names.json', isBuilt ? OWN_FOLDER : DIST)

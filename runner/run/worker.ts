@@ -4,7 +4,7 @@ import { pickExamples, type RecordedRun, recordExample } from '../../explore/ran
 import { unwrapActionError } from '../../kernel/machine-adapter/internal.js'
 import { failedAssertionOf, failureKindOf } from '../../kernel/vocabulary/assertions/index.js'
 import type { LoggedLine } from '../../traces/logs/index.js'
-import { shrinkAssertion } from '../counterexamples/assertion-worker.js'
+import { shrinkAssertion } from '../check/counterexamples/assertion-worker.js'
 import { loadWireTarget, type WireTarget } from '../loading/wire-target.js'
 import type { JobContext } from '../workers/executor.js'
 import { withMutedHandlers } from './logs.js'

@@ -2,8 +2,8 @@
 import type { Verdict } from '../../checkers/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
 import type { Unexercised } from '../../explore/verdicts/unexercised/index.js'
-import type { ChangeEffect, UntestedChange } from '../change/result.js'
 import type { Target } from '../loading/targets.js'
+import type { ChangeEffect, UntestedChange } from './change-result.js'
 import type { ProofLimits } from './proof-limits.js'
 
 /** What the passes of a target rest on. */

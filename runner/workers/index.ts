@@ -1,8 +1,10 @@
 /** Worker threads: the pool, its jobs, and time limits. */
 export { awaitJob } from './deadline.js'
+export type { JobAnswer } from './executor.js'
 export { type JobHandler, WorkerLost } from './executor.js'
 export { BETWEEN_STEPS, ownHeartbeat } from './heartbeat.js'
-export type { Job } from './messages.js'
+export type { Answers, Job } from './messages.js'
+export type { JobInterceptor } from './pool.js'
 export { WorkerPool } from './pool.js'
 export { fixRegion } from './region.js'
 export { withSearchLimits } from './search-limits.js'

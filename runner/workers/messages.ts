@@ -6,7 +6,6 @@ import type { BatchRequest, BatchResult, LassoRequest, LassoResult, StoredRun } 
 import type { GuidedRequest, GuidedResult, PathStep } from '../../explore/random/guided/index.js'
 import type { Budgets, ScheduledEvent } from '../../kernel/index.js'
 import type { FailedAssertion } from '../../kernel/vocabulary/assertions/index.js'
-import type { ExperimentFinding, ExperimentName } from '../../properties/claims/data/index.js'
 import type { Trace } from '../../traces/index.js'
 import type { WireTarget } from '../loading/wire-target.js'
 
@@ -130,7 +129,6 @@ export type Job =
       readonly budget: RecheckBudget
     }
   | { readonly type: 'shrink'; readonly request: ShrinkRequest }
-  | { readonly type: 'experiment'; readonly experiment: ExperimentName; readonly seed: number }
   /** For a kind of worker that is defined outside the runner, along with its requests and answers. */
   | { readonly type: 'custom'; readonly request: unknown }
   | CommandJobs[keyof CommandJobs]
@@ -156,7 +154,6 @@ export interface Answers {
   /** Null if nothing was searched. A shard's log cannot tell `undefined` from a missing answer. */
   bounded: BoundedSearch | null
   scopes: ScopeProofs & { readonly idle: IdleDeliveries | undefined }
-  experiment: ExperimentFinding
   /**
    * The saved failure, replayed on the current model. `trace` is absent if it no longer fails in the target's configuration.
    * `failsElsewhere` is set if it still fails in the configuration with which it was saved.

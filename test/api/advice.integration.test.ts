@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import { always, finallyHolds, type RemedyOptions, sometimes, suite, type ViewOf, vocabulary } from '../../index.js'
 import { eventually, type Property } from '../../properties/index.js'
-import { adviseAll, restoreSetting } from '../../runner/counterexamples/advice-worker.js'
+import { adviseAll, restoreSetting } from '../../runner/check/counterexamples/advice-worker.js'
 
 interface Config {
   /** How many repeated requests the till recognises. */

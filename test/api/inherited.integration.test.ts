@@ -16,8 +16,8 @@ import {
   sometimes,
   suite,
 } from '../../properties/index.js'
-import { lastLineOf } from '../last-line.js'
-import { oneIn, splitCases } from '../long-cases.js'
+import { oneIn, splitCases } from '../harness/long-cases.js'
+import { lastLineOf } from './last-line.js'
 
 interface Orders {
   role: 'shop' | 'bank'

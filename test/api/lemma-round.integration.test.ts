@@ -5,7 +5,7 @@ import { check } from '../../api/index.js'
 import { vocabulary } from '../../kernel/index.js'
 import { always, suite } from '../../properties/index.js'
 import { lemmaReport } from '../../runner/summary/index.js'
-import { summaryFor } from '../last-line.js'
+import { summaryFor } from './last-line.js'
 
 interface Dice {
   role: 'die'

@@ -6,9 +6,9 @@ import * as history from '../../checkers/history/index.js'
 import * as checkers from '../../checkers/index.js'
 import * as root from '../../index.js'
 import * as machine from '../../kernel/machine/index.js'
-import * as implementation from '../../programs/implementation/index.js'
-import * as simulation from '../../programs/simulation/index.js'
 import * as properties from '../../properties/index.js'
+import * as implementation from '../../real-code/implementation/index.js'
+import * as simulation from '../../real-code/simulation/index.js'
 
 export const entries = { root, history, checkers, properties, machine, api, simulation, implementation, vitest }
 

@@ -6,7 +6,7 @@ import { anyValue, between, choose, variables } from '../../kernel/machine/index
 import { always, everyStep, type MachineSuite, machineSuite, sometimes } from '../../properties/index.js'
 import { traceOfMachine } from '../../traces/machine/index.js'
 import { replayAsRun } from '../../traces/machine/replay.js'
-import { exhaustMachine } from '../machines.js'
+import { exhaustMachine } from '../searches/machines.js'
 import { counterexampleOf, HUGE, type Pair, type PairActions, pairMachine, samplerOf } from './machines.js'
 
 const COUNT: PairActions = { Flip: ({ y }) => ({ y: 1 - y }), Count: ({ x }) => ({ x: x + 1 }) }

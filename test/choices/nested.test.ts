@@ -5,7 +5,7 @@ import { followScript } from '../../explore/scripts/index.js'
 import { type Choice, describe as describeStep, Run, System, vocabularyOf } from '../../kernel/index.js'
 import { script } from '../../properties/index.js'
 import type { AnyScript } from '../../properties/internal.js'
-import { erased } from '../protocols.js'
+import { erased } from '../protocols/minimal.js'
 import { payments, type View } from '../scripts/models.js'
 
 const { variant, next, choose, mapTransitions } = vocabularyOf(payments)

@@ -10,8 +10,8 @@ import { between, choose, each, MachineSystem, oneOf, range, variables } from '.
 import { machineOf } from '../../kernel/machine-adapter/internal.js'
 import { type AnyProperty, always, machineSuite } from '../../properties/index.js'
 import { suiteOf } from '../../properties/kinds/machine-protocol.js'
-import { exhaustMachine } from '../machines.js'
-import { erased, ToyState, toy, toyWords } from '../protocols.js'
+import { erased, ToyState, toy, toyWords } from '../protocols/minimal.js'
+import { exhaustMachine } from '../searches/machines.js'
 import { HUGE, type PairActions, pairMachine, pairSuite, samplerOf } from './machines.js'
 
 const HOLDS = always<{ x: number }>('holds', ({ x }) => x >= 0)

@@ -2,7 +2,7 @@
 import { appendFileSync, mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect } from 'vitest'
-import { V8_FLAGS } from '../v8-flags.js'
+import { V8_FLAGS } from '../harness/v8-flags.js'
 import { type Ended, folder, LONG, run } from './run.js'
 
 export const REPOSITORY = join(import.meta.dirname, '../..')

@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
 import { quote } from 'shell-quote'
 import { expect, onTestFinished, type TestContext } from 'vitest'
-import { V8_FLAGS } from '../v8-flags.js'
+import { V8_FLAGS } from '../harness/v8-flags.js'
 
 /** `npm test` builds it. FAULTLINE_CLI tests another build, such as an installed package. */
 export const MAIN = process.env.FAULTLINE_CLI ?? join(import.meta.dirname, '../../dist/cli/main.js')

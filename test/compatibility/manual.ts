@@ -68,7 +68,7 @@ function flagsIn(help: string): string[] {
   return [...(described!.match(/(?<=^ {2}(-\w, )?)--[a-z-]+/gm) ?? []), ...(named.match(/--[a-z-]+/g) ?? [])]
 }
 
-/** `test/exports.test.ts` ties this list to the sources. */
+/** `test/tidy/exports.test.ts` ties this list to the sources. */
 function listedExports(home: string): string[] {
   const pinned: Record<string, { documented: string[] }> = JSON.parse(
     readFileSync(join(home, 'tools/exports.json'), 'utf8'),

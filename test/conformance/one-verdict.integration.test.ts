@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { expect, test } from 'vitest'
 import { checkNamed } from '../../runner/history/flags.js'
-import { type GivenFlags, verdictsOfFile } from '../one-verdict.js'
+import { type GivenFlags, verdictsOfFile } from '../histories/one-verdict.js'
 import { data, isDataAbsent } from './data.js'
 import { reportMissing } from './missing.js'
 

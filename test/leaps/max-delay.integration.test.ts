@@ -13,7 +13,7 @@ import {
 } from '../../kernel/index.js'
 import { withMaxDelay } from '../../kernel/protocol/assumed/index.js'
 import { always, eventually, finallyHolds, script, suite } from '../../properties/index.js'
-import { erased } from '../protocols.js'
+import { erased } from '../protocols/minimal.js'
 
 const { role, next, send, setTimer, protocol, variant } = vocabulary<{
   role: 'client' | 'bank'

@@ -7,9 +7,9 @@ import { type Checkpoint, searchOf } from '../../explore/exhaustive/index.js'
 import { drawValues } from '../../kernel/draws/index.js'
 import { spreadValuesOf } from '../../kernel/machine/members/index.js'
 import { suiteOf } from '../../properties/internal.js'
-import { createSearchWorkers } from '../../runner/exhaust/search-threads.js'
-import { comparableResult, copyCheckpoint } from '../checkpoints.js'
-import { tries } from '../thorough.js'
+import { createSearchWorkers } from '../../runner/search/threads.js'
+import { tries } from '../harness/thorough.js'
+import { comparableResult, copyCheckpoint } from '../searches/checkpoints.js'
 import { type CollectionDesign, designs, EVERY_RULE, suiteFor } from './generated.js'
 
 const WHOLE: EncodingOptions = { encoding: {}, reviewAfter: Infinity }

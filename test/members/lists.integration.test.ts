@@ -9,8 +9,8 @@ import { resolveWarnings } from '../../kernel/guards/index.js'
 import { anyValue, choose, each, variables } from '../../kernel/machine/index.js'
 import { always, everyStep, leadsTo, machineSuite } from '../../properties/index.js'
 import { suiteOf } from '../../properties/internal.js'
-import { createSearchWorkers } from '../../runner/exhaust/search-threads.js'
-import { comparableResult, copyCheckpoint } from '../checkpoints.js'
+import { createSearchWorkers } from '../../runner/search/threads.js'
+import { comparableResult, copyCheckpoint } from '../searches/checkpoints.js'
 
 const NODES = ['a', 'b']
 const Job = Record({ by: 'a' })

@@ -22,9 +22,8 @@ export function describePostgresGuide({ app, sh, install }: Installation): void 
   /** Stands in for both installations: links the shared one, and installs the packages that it lacks in `parent`. */
   async function shareInstallation(): Promise<void> {
     const { dependencies, devDependencies } = JSON.parse(read(shop, 'package.json'))
-    const drizzle = JSON.parse(read(import.meta.dirname, '../libraries/packages/package.json')).dependencies[
-      'drizzle-orm'
-    ]
+    const drizzle = JSON.parse(read(import.meta.dirname, '../../real-code/test/libraries/packages/package.json'))
+      .dependencies['drizzle-orm']
     const { '@types/node': node, '@types/pg': types } = devDependencies
     const needed = { pg: dependencies.pg, 'drizzle-orm': drizzle, '@types/node': node, '@types/pg': types }
     writeFileSync(join(parent, 'package.json'), JSON.stringify({ devDependencies: needed }))

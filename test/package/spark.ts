@@ -3,11 +3,11 @@ import { type ChildProcess, execFileSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, test } from 'vitest'
+import { findProgram, pollUntil } from '../../real-systems/test/servers/process.js'
 import { descendantsOf, isSparkExecutor, type ProcessEntry, processTable } from '../../tools/bench/processes.js'
 import { createSparkHome } from '../../tools/bench/spark-home.js'
 import { blocks, REPOSITORY } from '../cli/docs-project.js'
 import { type Ended, filesIn, run } from '../cli/run.js'
-import { findProgram, pollUntil } from '../servers/process.js'
 
 const PAGE = 'docs/topics/scaling-out.md'
 const HANG_MS = 600_000
@@ -120,7 +120,7 @@ export function describeSpark(top: string, project: string): void {
       writeFileSync(join(cwd, 'events.jsonl'), events!)
       writeFileSync(join(cwd, 'jobs.jsonl'), jobs!)
       for (const name of ['lake', 'lake.jsonl'])
-        cpSync(join(REPOSITORY, 'test/spark', name), join(cwd, name), { recursive: true })
+        cpSync(join(REPOSITORY, 'sharding/test/spark', name), join(cwd, name), { recursive: true })
     }, HANG_MS)
 
     test('the page has no command that these tests leave out', () => {
@@ -206,7 +206,7 @@ for node, ships, compilers in [("node", True, None), ("node", False, ["aix-ppc64
     except FaultlineError as error:
         print(error)`
       const paths = [
-        join(project, 'node_modules/faultline/dist/runner/sharding/spark/python'),
+        join(project, 'node_modules/faultline/dist/sharding/spark/python'),
         join(home, 'python'),
         join(home, 'python/lib/py4j-0.10.9.9-src.zip'),
       ]

@@ -20,7 +20,7 @@ import {
   variables,
 } from '../../kernel/machine/index.js'
 import { type MachineSuite, machineSuite, noDeadlock } from '../../properties/index.js'
-import { exhaustMachine } from '../machines.js'
+import { exhaustMachine } from '../searches/machines.js'
 
 const Cell = Record({ value: 0 })
 const { machine, sequence } = variables((_: { isOrdered?: boolean }) => ({

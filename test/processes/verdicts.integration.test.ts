@@ -6,7 +6,7 @@ import { always, assert, eventually, leadsTo, script } from '../../index.js'
 import { choose, oneOf, range, subsetOf, variables } from '../../kernel/machine/index.js'
 import { type MachineSuite, machineSuite, refines } from '../../properties/index.js'
 import type { Fairness } from '../../properties/internal.js'
-import { exhaustMachine } from '../machines.js'
+import { exhaustMachine } from '../searches/machines.js'
 
 const { machine, sequence } = variables(() => ({ n: oneOf(...range(0, 3)), votes: subsetOf(['a']) }))
 const base = { name: 'tiny', configs: { only: {} }, init: () => ({ n: 0, votes: [] }) }

@@ -7,7 +7,7 @@ import { Sampler } from '../../explore/index.js'
 import { guidedSearch } from '../../explore/random/guided/index.js'
 import { type ViewOf, vocabulary } from '../../kernel/index.js'
 import { type AnyProperty, finallyHolds } from '../../properties/index.js'
-import { erased } from '../protocols.js'
+import { erased } from '../protocols/minimal.js'
 
 type Bug = 'none' | 'silent' | 'retries-forever'
 const { role, next, send, setTimer, cancelTimer, protocol } = vocabulary<{

@@ -10,10 +10,10 @@ import { always, finallyHolds, propertiesOf, script, suite } from '../../propert
 import { exportTrace } from '../../traces/export/index.js'
 import { formatTrace, parseTrace, renderTrace, type Trace } from '../../traces/index.js'
 import { PLAIN_RENDERING } from '../../traces/render/render.js'
-import { breadthFirst } from '../breadth-first.js'
-import { lastLineOf } from '../last-line.js'
-import { Reference } from '../reference.js'
-import { canonical, type ReferenceState } from '../reference-state.js'
+import { lastLineOf } from '../api/last-line.js'
+import { breadthFirst } from '../reference/breadth-first.js'
+import { Reference } from '../reference/implementation.js'
+import { canonical, type ReferenceState } from '../reference/state.js'
 
 const WEEK = 604_800_000
 const QUICK = { workers: 1, runs: 20, database: false } as const

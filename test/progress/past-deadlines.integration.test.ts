@@ -6,7 +6,7 @@ import { type ViewOf, vocabulary } from '../../kernel/index.js'
 import { assert } from '../../kernel/vocabulary/assertions/index.js'
 import { always, finallyHolds, suite } from '../../properties/index.js'
 import { formatTrace, parseTrace, type Trace } from '../../traces/index.js'
-import { lastLineOf } from '../last-line.js'
+import { lastLineOf } from '../api/last-line.js'
 
 const { role, next, send, setTimer, cancelTimer, protocol, variant } = vocabulary<{
   role: 'queue' | 'worker'

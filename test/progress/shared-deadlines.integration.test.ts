@@ -11,8 +11,8 @@ import { createModelPool } from '../../runner/model-worker/index.js'
 import { withDefaults } from '../../runner/options/index.js'
 import { withEnvironment } from '../../runner/platform/index.js'
 import { skippedDeadlinesTexts } from '../../runner/summary/index.js'
-import { checkInProcess } from '../check-in-process.js'
-import { erased } from '../protocols.js'
+import { checkInProcess } from '../api/check-in-process.js'
+import { erased } from '../protocols/minimal.js'
 
 interface Config {
   /** The number of coins that are tossed. With twelve, the states are too many for a quick check. */

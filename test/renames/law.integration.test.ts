@@ -1,6 +1,6 @@
 /** The law of renames: renaming one thing in an edited copy changes no exit code. */
 import { describe, expect, test } from 'vitest'
-import { splitCases } from '../long-cases.js'
+import { splitCases } from '../harness/long-cases.js'
 import { editedCopy, inCode } from './copy.js'
 import { FAMILIES, type Family, KINDS, type Kind } from './families.js'
 

@@ -7,8 +7,8 @@ import { followScript } from '../../explore/scripts/index.js'
 import { type AnyView, System, viewOf } from '../../kernel/index.js'
 import { script } from '../../properties/index.js'
 import type { AnyScript } from '../../properties/internal.js'
+import { tries } from '../harness/thorough.js'
 import { type MixedNode, mixedProtocol } from '../soundness/differential/mixed-protocol.js'
-import { tries } from '../thorough.js'
 import { countFollowedLines, follows, type PlainLine, stepsFrom } from './reference.js'
 
 const PROTOCOLS = tries(60, 600)

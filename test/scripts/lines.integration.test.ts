@@ -7,7 +7,7 @@ import { System, vocabularyOf } from '../../kernel/index.js'
 import { twoPhaseCommit } from '../../models/two-phase-commit/index.js'
 import { machineSuite, script } from '../../properties/index.js'
 import { type AnyScript, suiteOf } from '../../properties/internal.js'
-import { erased } from '../protocols.js'
+import { erased } from '../protocols/minimal.js'
 import { charges, type House, house, houseWith, payments, paymentsOn, type View } from './models.js'
 
 type Lines<Of> = Parameters<typeof script<Of>>[1]

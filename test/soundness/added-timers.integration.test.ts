@@ -7,9 +7,9 @@ import { type AnyProtocol, type Network, System, type ViewOf, vocabulary, vocabu
 import { addedTimersOf, noteAddedTimers } from '../../kernel/internal.js'
 import { always, catalogue, eventually, eventuallyAlways, suite } from '../../properties/index.js'
 import { budgetPhrases } from '../../traces/render/header.js'
-import { breadthFirst, reachable } from '../breadth-first.js'
-import { Reference } from '../reference.js'
-import { canonical } from '../reference-state.js'
+import { breadthFirst, reachable } from '../reference/breadth-first.js'
+import { Reference } from '../reference/implementation.js'
+import { canonical } from '../reference/state.js'
 
 interface Store {
   role: 'writer' | 'store'

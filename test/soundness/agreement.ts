@@ -10,10 +10,10 @@ import { isQuiescent } from '../../kernel/system/quiescence.js'
 import { always, finallyHolds } from '../../properties/kinds/property.js'
 import type { AnyProperty } from '../../properties/kinds/property-types.js'
 import { formatTrace, parseTrace, recordTrace, replayTrace, type TraceContext } from '../../traces/index.js'
-import { breadthFirst, decoded, sorted, successorsOf } from '../breadth-first.js'
-import { Reference } from '../reference.js'
-import { canonical, precedence, written } from '../reference-state.js'
-import { runSymbolic } from '../symbolic.js'
+import { breadthFirst, decoded, sorted, successorsOf } from '../reference/breadth-first.js'
+import { Reference } from '../reference/implementation.js'
+import { canonical, precedence, written } from '../reference/state.js'
+import { runSymbolic } from '../searches/symbolic.js'
 
 export type Limits = Record<string, number>
 

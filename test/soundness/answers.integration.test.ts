@@ -8,7 +8,7 @@ import { guidedSearch } from '../../explore/random/guided/index.js'
 import { factsOfRuns, Ledger } from '../../explore/verdicts/ledger/index.js'
 import { type AnyProtocol, type OpId, vocabulary } from '../../kernel/index.js'
 import { type AnyProperty, history } from '../../properties/index.js'
-import { runSymbolic } from '../symbolic.js'
+import { runSymbolic } from '../searches/symbolic.js'
 
 type Step = readonly ['r' | 'w', 'x', number | null]
 type Answer = { readonly id: OpId; readonly steps: readonly Step[] }

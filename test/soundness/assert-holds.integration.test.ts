@@ -9,7 +9,7 @@ import { type OpId, type Run, type ViewOf, vocabulary } from '../../kernel/index
 import { between, choose } from '../../kernel/machine/index.js'
 import { always, finallyHolds, history, refines } from '../../properties/index.js'
 import { HUGE, pairMachine } from '../choices/machines.js'
-import { runDetails } from '../run-details.js'
+import { runDetails } from '../searches/run-details.js'
 import { type TickingView, ticking, ticksOf } from './ticking.js'
 
 const { role, next, send, complete, setTimer, protocol } = vocabulary<{

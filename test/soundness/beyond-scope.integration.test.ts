@@ -6,8 +6,8 @@ import { isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
 import { type ViewOf, vocabulary, vocabularyOf } from '../../kernel/index.js'
 import { twoPhaseCommit } from '../../models/two-phase-commit/index.js'
 import { always, propertiesOf, type Suite, suite } from '../../properties/index.js'
-import type { WithComparedSteps } from '../../runner/change/compared-steps.js'
-import { checkInProcess, type JobWatch } from '../check-in-process.js'
+import type { WithComparedSteps } from '../../runner/check/change/compared-steps.js'
+import { checkInProcess, type JobWatch } from '../api/check-in-process.js'
 
 const { role, next, choose, complete, protocol, variant } = vocabulary<{
   role: 'counter'

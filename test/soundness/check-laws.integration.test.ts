@@ -13,12 +13,12 @@ import { TargetCheck } from '../../runner/check/target-check.js'
 import { createModelPool } from '../../runner/model-worker/index.js'
 import { withDefaults } from '../../runner/options/library-call.js'
 import { withEnvironment } from '../../runner/platform/environment.js'
-import { partsOfShard } from '../../runner/sharding/shards/assignment.js'
-import { NO_PATHS } from '../../runner/sharding/shards/codec.js'
-import { JobRecorder, replayJobs } from '../../runner/sharding/shards/job-log.js'
 import { type JobInterceptor, WorkerLost } from '../../runner/workers/pool.js'
-import { randomProtocols } from '../random-protocol.js'
-import { tries } from '../thorough.js'
+import { partsOfShard } from '../../sharding/shards/assignment.js'
+import { NO_PATHS } from '../../sharding/shards/codec.js'
+import { JobRecorder, replayJobs } from '../../sharding/shards/job-log.js'
+import { tries } from '../harness/thorough.js'
+import { randomProtocols } from '../protocols/random.js'
 
 /** What happens after this many right digits. The deeper, the fewer of the phases find it. */
 interface Depths {

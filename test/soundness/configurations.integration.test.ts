@@ -8,7 +8,7 @@ import { expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import { always, finallyHolds, suite, type ViewOf } from '../../index.js'
 import { type NodeId, vocabulary } from '../../kernel/index.js'
-import { tries } from '../thorough.js'
+import { tries } from '../harness/thorough.js'
 
 interface Election {
   role: 'voter'

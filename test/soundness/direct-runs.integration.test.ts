@@ -6,7 +6,7 @@ import { propertiesFor } from '../../properties/index.js'
 import { suiteOf } from '../../properties/internal.js'
 import { machineSpecs } from '../../properties/suites/specs/index.js'
 import { PHASE_BUDGETS } from '../../runner/check/budgets.js'
-import { isThorough } from '../thorough.js'
+import { isThorough } from '../harness/thorough.js'
 
 const STEPS = PHASE_BUDGETS.direct[isThorough ? 'default' : 'quick']
 

@@ -3,7 +3,7 @@ import { Record } from 'immutable'
 import type { EventDefinition } from '../../kernel/base/events/index.js'
 import { type AnyProtocol, type OpId, vocabulary } from '../../kernel/index.js'
 import type { RuntimeEvent } from '../../kernel/vocabulary/runtime.js'
-import { erased } from '../protocols.js'
+import { erased } from '../protocols/minimal.js'
 
 interface Vocabulary {
   role: 'server' | 'backup'

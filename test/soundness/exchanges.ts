@@ -3,9 +3,9 @@
 import * as fc from 'fast-check'
 import { Record } from 'immutable'
 import { type AnyProtocol, type Context, vocabulary } from '../../kernel/index.js'
-import { erased } from '../protocols.js'
-import { Reference } from '../reference.js'
-import { canonical, type ReferenceState, written } from '../reference-state.js'
+import { erased } from '../protocols/minimal.js'
+import { Reference } from '../reference/implementation.js'
+import { canonical, type ReferenceState, written } from '../reference/state.js'
 
 interface Exchange {
   role: 'peer'

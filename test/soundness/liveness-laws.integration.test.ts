@@ -11,8 +11,8 @@ import type { AnyView } from '../../kernel/index.js'
 import { oneOf, range, variables } from '../../kernel/machine/index.js'
 import { machineSuite } from '../../properties/index.js'
 import { suiteOf } from '../../properties/kinds/machine-protocol.js'
-import { randomProtocols } from '../random-protocol.js'
-import { tries } from '../thorough.js'
+import { tries } from '../harness/thorough.js'
+import { randomProtocols } from '../protocols/random.js'
 
 const STATES = range(0, 6)
 const ACTIONS = ['A', 'B', 'C']

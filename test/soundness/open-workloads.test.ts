@@ -13,8 +13,8 @@ import { anyTransaction, type Run, replayExactly, System } from '../../kernel/in
 import { guardOpenEntries } from '../../kernel/system/workload/index.js'
 import { suite } from '../../properties/index.js'
 import { parseTrace } from '../../traces/index.js'
-import { erased, toy, toyWords } from '../protocols.js'
-import { runDetails } from '../run-details.js'
+import { erased, toy, toyWords } from '../protocols/minimal.js'
+import { runDetails } from '../searches/run-details.js'
 import { type OpenScenario, propertiesFor, protocolWith } from './differential/open-protocol.js'
 
 const [read, write, stop] = [{ f: 'read' }, { f: 'write', value: 1 }, { f: 'stop' }] as const

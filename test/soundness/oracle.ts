@@ -3,8 +3,8 @@
 import type { AnyProtocol, AnyView } from '../../kernel/index.js'
 import { always, finallyHolds } from '../../properties/kinds/property.js'
 import type { AnyProperty } from '../../properties/kinds/property-types.js'
-import { Reference } from '../reference.js'
-import { canonical, type ReferenceState, written } from '../reference-state.js'
+import { Reference } from '../reference/implementation.js'
+import { canonical, type ReferenceState, written } from '../reference/state.js'
 
 export interface NaiveResult {
   /** Complete levels: `levels[d]` holds the states at distance `d`. */

@@ -5,8 +5,8 @@ import { check, exhaust, replay } from '../../api/index.js'
 import { type AnyView, System, vocabulary } from '../../kernel/index.js'
 import { oneOf, variables } from '../../kernel/machine/index.js'
 import { always, finallyHolds, machineSuite, suite } from '../../properties/index.js'
-import { erased, type ToyOptions, ToyState, toy, toyWords } from '../protocols.js'
-import { Steered } from '../runs.js'
+import { erased, type ToyOptions, ToyState, toy, toyWords } from '../protocols/minimal.js'
+import { Steered } from '../protocols/runs.js'
 
 const { next, send } = toyWords
 const SEARCHES = ['breadth-first', 'depth-first', 'symbolic'] as const

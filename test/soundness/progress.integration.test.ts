@@ -11,8 +11,8 @@ import type { AnyView } from '../../kernel/index.js'
 import { eventually } from '../../properties/kinds/liveness.js'
 import { finallyHolds } from '../../properties/kinds/property.js'
 import { suite } from '../../properties/kinds/suite.js'
-import type { ReferenceState } from '../reference-state.js'
-import { tries } from '../thorough.js'
+import { tries } from '../harness/thorough.js'
+import type { ReferenceState } from '../reference/state.js'
 import { buildExchange, exchangeShapes, isGood, ProgressOracle } from './exchanges.js'
 
 const CASES = Number(process.env.SOUNDNESS_CASES ?? tries(120, 1_500))

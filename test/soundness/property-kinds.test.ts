@@ -20,7 +20,7 @@ import type { AnyProperty } from '../../properties/index.js'
 import * as kinds from '../../properties/index.js'
 import { suiteOf } from '../../properties/internal.js'
 import type { MachineProperty } from '../../properties/kinds/machine-suite.js'
-import { runSymbolic } from '../symbolic.js'
+import { runSymbolic } from '../searches/symbolic.js'
 
 /** A script has a search of its own, which `test/scripts/` tests. */
 type PropertyKind = Exclude<keyof typeof PROPERTY_KINDS, KindJudgedOn<'scripts'>>

@@ -5,7 +5,7 @@ import { type AnyProtocol, type Context, type NodeId, vocabulary } from '../../k
 import { quorumStore } from '../../models/quorum-store/index.js'
 import { raft } from '../../models/raft/index.js'
 import { twoPhaseCommit } from '../../models/two-phase-commit/index.js'
-import { erased } from '../protocols.js'
+import { erased } from '../protocols/minimal.js'
 
 interface Rounds {
   role: 'peer'

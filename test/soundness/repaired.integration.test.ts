@@ -4,7 +4,7 @@ import { check, exhaust } from '../../api/index.js'
 import { propertyTestName } from '../../api/vitest-names.js'
 import type { ViewOf } from '../../kernel/index.js'
 import { always, type Suite, suite } from '../../properties/index.js'
-import { ToyState, toy, toyWords } from '../protocols.js'
+import { ToyState, toy, toyWords } from '../protocols/minimal.js'
 import { base, keepsAcknowledged, storedValueOf, type View, words } from './one-put.js'
 
 const { variant, next, send } = words

@@ -5,7 +5,7 @@ import { check, exhaust } from '../../api/index.js'
 import { vocabulary } from '../../kernel/index.js'
 import { each, oneOf, range, variables } from '../../kernel/machine/index.js'
 import { always, eventually, machineSuite, sometimes, suite } from '../../properties/index.js'
-import { simulateSource } from '../simulation/inline-program.js'
+import { simulateSource } from '../../real-code/test/simulation/inline-program.js'
 
 const KEYS = ['a', 'b', 'c', 'd']
 const { machine, forSome } = variables(({ top }: { top: number }) => ({ n: each(KEYS, oneOf(...range(0, top))) }))

@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import { isQuiescent, type ViewOf } from '../../kernel/index.js'
 import { finallyHolds, suite } from '../../properties/index.js'
-import { type ToyOptions, ToyState, toy, toyWords } from '../protocols.js'
-import { Steered } from '../runs.js'
+import { type ToyOptions, ToyState, toy, toyWords } from '../protocols/minimal.js'
+import { Steered } from '../protocols/runs.js'
 
 const { next, send, setTimer } = toyWords
 type View = ViewOf<ReturnType<typeof toy>>

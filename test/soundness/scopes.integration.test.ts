@@ -4,8 +4,8 @@ import { expect, test } from 'vitest'
 import { proveScopes } from '../../explore/bounded/index.js'
 import { always } from '../../index.js'
 import type { AnyView } from '../../kernel/index.js'
-import { randomProtocols } from '../random-protocol.js'
-import { tries } from '../thorough.js'
+import { tries } from '../harness/thorough.js'
+import { randomProtocols } from '../protocols/random.js'
 import { searchNaively } from './oracle.js'
 
 const STATES_MAX = 1_500

@@ -3,7 +3,7 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { alwaysSettles } from '../../explore/liveness/progress/draining.js'
 import { EVENT, isQuiescent, kindOf, type State, System } from '../../kernel/index.js'
-import { tries } from '../thorough.js'
+import { tries } from '../harness/thorough.js'
 import { buildExchange, exchangeShapes } from './exchanges.js'
 
 const STATES_MAX = 400

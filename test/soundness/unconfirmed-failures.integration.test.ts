@@ -9,7 +9,7 @@ import { always, type Suite, suite } from '../../properties/index.js'
 import { CHECK_OPTIONS } from '../../runner/check/index.js'
 import { withDefaults } from '../../runner/options/index.js'
 import { unreachedConstantsTexts } from '../../runner/summary/index.js'
-import { checkInProcess, type JobWatch } from '../check-in-process.js'
+import { checkInProcess, type JobWatch } from '../api/check-in-process.js'
 
 const { role, next, setTimer, complete, protocol } = vocabulary<{
   role: 'log'

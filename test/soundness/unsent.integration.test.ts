@@ -8,8 +8,8 @@ import { type AnyProtocol, type AnyView, type Faults, type Network, vocabulary }
 import { withDurableSends } from '../../kernel/protocol/assumed/index.js'
 import { always, eventually, everyStep, finallyHolds, suite } from '../../properties/index.js'
 import { exportNames, exportTrace } from '../../traces/export/index.js'
-import { erased } from '../protocols.js'
-import { written } from '../reference-state.js'
+import { erased } from '../protocols/minimal.js'
+import { written } from '../reference/state.js'
 import { testAgreement } from './agreement.js'
 
 interface Burst {

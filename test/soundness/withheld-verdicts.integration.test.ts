@@ -19,9 +19,9 @@ import {
   machineSuite,
   suite,
 } from '../../properties/index.js'
+import { simulateSource } from '../../real-code/test/simulation/inline-program.js'
 import { HUGE, type Pair, type PairActions, pairMachine, pairSuite } from '../choices/machines.js'
-import { simulateSource } from '../simulation/inline-program.js'
-import { stopAfter } from '../symbolic.js'
+import { stopAfter } from '../searches/symbolic.js'
 import { type TickingView, ticking, ticksOf } from './ticking.js'
 
 const { role, next, send, setTimer, complete, protocol } = vocabulary<{

@@ -5,7 +5,7 @@ import { type ViewOf, vocabulary } from '../../kernel/index.js'
 import { finallyHolds, suite } from '../../properties/index.js'
 import { failedWorldText, undecidedInWorldsTexts, unknownWorldTexts } from '../../runner/check/wording/index.js'
 import { WorkerLost } from '../../runner/workers/executor.js'
-import { checkInProcess, type JobWatch } from '../check-in-process.js'
+import { checkInProcess, type JobWatch } from '../api/check-in-process.js'
 
 const { role, next, setTimer, protocol } = vocabulary<{
   role: 'operator' | 'host'

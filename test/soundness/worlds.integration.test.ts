@@ -8,8 +8,8 @@ import type { ViewOf } from '../../kernel/index.js'
 import type { quorumStore } from '../../models/quorum-store/index.js'
 import { type AnyProperty, always, catalogue, type Suite } from '../../properties/index.js'
 import { PHASE_BUDGETS } from '../../runner/check/budgets.js'
-import { CONTRACT_FIELDS } from '../contract-fields.js'
-import { tries } from '../thorough.js'
+import { tries } from '../harness/thorough.js'
+import { CONTRACT_FIELDS } from '../suites/contract-fields.js'
 
 const DEPTH = 1_000
 

@@ -5,7 +5,7 @@ import { searchOf } from '../../explore/exhaustive/index.js'
 import { type ViewOf, vocabulary } from '../../kernel/index.js'
 import { anyValue, each, variables } from '../../kernel/machine/index.js'
 import { everyStep, neverDecreases, refines, writtenOnce } from '../../properties/index.js'
-import { erased } from '../protocols.js'
+import { erased } from '../protocols/minimal.js'
 import type { Untyped } from './reference.js'
 
 const { role, next, send, protocol } = vocabulary<{

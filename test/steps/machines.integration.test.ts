@@ -9,8 +9,8 @@ import { ANY, anyValue, each, oneOf, range, variables } from '../../kernel/machi
 import { twoPhaseCommitSpec } from '../../models/specs/index.js'
 import { everyStep, machineSuite, refines } from '../../properties/index.js'
 import { suiteOf } from '../../properties/internal.js'
-import { createSearchWorkers } from '../../runner/exhaust/search-threads.js'
-import { tries } from '../thorough.js'
+import { createSearchWorkers } from '../../runner/search/threads.js'
+import { tries } from '../harness/thorough.js'
 import { machineGraph, shortestViolation, type Untyped } from './reference.js'
 
 const KEYS = ['p1', 'p2', 'p3']

@@ -10,10 +10,10 @@ import { type AnyProtocol, catchModelError, System, vocabulary } from '../../ker
 import { oneOf, range, variables } from '../../kernel/machine/index.js'
 import { ReductionError } from '../../kernel/system/index.js'
 import { everyStep, forEachNodeStep, neverDecreases, refines, writtenOnce } from '../../properties/index.js'
-import { createSearchWorkers } from '../../runner/exhaust/search-threads.js'
-import { erased } from '../protocols.js'
-import { randomProtocols } from '../random-protocol.js'
-import { tries } from '../thorough.js'
+import { createSearchWorkers } from '../../runner/search/threads.js'
+import { tries } from '../harness/thorough.js'
+import { erased } from '../protocols/minimal.js'
+import { randomProtocols } from '../protocols/random.js'
 import { type Graph, protocolGraph, shortestViolation, type Untyped } from './reference.js'
 
 const STATES_MAX = 2500

@@ -9,7 +9,7 @@ import { Sampler } from '../../explore/random/sample/sampler.js'
 import { factsOfRuns, Ledger } from '../../explore/verdicts/ledger/index.js'
 import { findUnexercised } from '../../explore/verdicts/unexercised/index.js'
 import { everyStep, forEachNodeStep, neverDecreases, refines, writtenOnce } from '../../properties/index.js'
-import { erased } from '../protocols.js'
+import { erased } from '../protocols/minimal.js'
 import { counter, counting, type View } from './counter.js'
 import type { Untyped } from './reference.js'
 

@@ -11,8 +11,8 @@ export const FAULT_LISTS: Readonly<Record<string, readonly [count: number, reaso
   'explore/engine/cluster/stimuli.ts': [1, 'the encoding of the engine, which is compared with the reference'],
   'explore/exhaustive/symbolic/node-steps.ts': [1, 'any other event throws KernelBug'],
   'explore/random/guided/phases.ts': [1, 'any other fault is drawn'],
-  'programs/simulation/lock/facts.ts': [1, 'an observer sees every stop as a crash'],
-  'programs/simulation/serial/observed-outcome.ts': [1, 'any other fault is assumed to have occurred'],
+  'real-code/simulation/lock/facts.ts': [1, 'an observer sees every stop as a crash'],
+  'real-code/simulation/serial/observed-outcome.ts': [1, 'any other fault is assumed to have occurred'],
   'properties/kinds/logs/format.ts': [1, 'only types the lines of a mapping'],
   'runner/check/phases/liveness.ts': [1, 'any other fault stays in the search'],
   'runner/check/wording/unchecked.ts': [1, 'selects the faults to suggest'],
@@ -22,7 +22,7 @@ export const FAULT_LISTS: Readonly<Record<string, readonly [count: number, reaso
 }
 
 /** Models and suites choose their faults as a user does, and real systems have faults of their own. */
-const GUARDED = /^(kernel(?!\/base\/events\/)|properties\/kinds|traces|explore|runner|programs|api|cli)\//
+const GUARDED = /^(kernel(?!\/base\/events\/)|properties\/kinds|traces|explore|runner|real-code|sharding|api|cli)\//
 
 const NAMES = KINDS.filter(({ isFault, isRecovery }) => isFault || isRecovery)
   .flatMap(({ name, spends }) => [name, ...spends])

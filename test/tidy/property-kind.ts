@@ -5,7 +5,7 @@ import { codeOf, complaints, isTest, type Source } from './source.js'
 /** The files that the rule would flag, and why they are right. */
 export const KIND_NAMERS: Readonly<Record<string, string>> = {
   'properties/suites/raft/safety.ts': 'is copied into projects, which have no table, and refuses every other kind',
-  'systems/audit/reading/subjects.ts': 'compares the kind of a scope',
+  'real-systems/audit/reading/subjects.ts': 'compares the kind of a scope',
   'tools/bench/steps.ts': "has the source of a user's model",
   'traces/viewer/recorded/start.tsx': 'switches on the kind of a page',
 }

@@ -1,5 +1,5 @@
 /** Guards on the shape of modules: length, number of exports, and header comments. */
-import { codeOf, isTest, type Source } from './source.js'
+import { codeOf, isInTestFolder, isTest, type Source } from './source.js'
 
 export const LINES_MAX = 400
 export const LINES_NOTABLE = 250
@@ -42,22 +42,22 @@ export function isTooWide(source: Source): string[] {
   const limit = WIDE[source.path] ?? NAMES_MAX
   if (/\bexport\s*(type\s*)?\*\s*from\b/.test(codeOf(source)))
     return [`${source.path}: expected a façade that lists its names, got export *`]
-  // The names of a model are pinned instead, by test/exports.test.ts.
+  // The names of a model are pinned instead, by test/tidy/exports.test.ts.
   if (names <= limit || /^models\/.+\//.test(source.path)) return []
   return [`${source.path}: expected at most ${limit} names (aim for about 15), got ${names}`]
 }
 
 /** Flags a module without a header comment. Tests next to their module are exempt. */
 export function saysNothing({ path, text }: Source): string[] {
-  if ((isTest(path) && !path.startsWith('test/')) || /\.config\.ts$/.test(path)) return []
+  if ((isTest(path) && !isInTestFolder(path)) || /\.config\.ts$/.test(path)) return []
   const opening = text.replace(/^#!.*\n/, '')
   return /^\/\*\*[\s\S]*?\w[\s\S]*?\*\//.test(opening)
     ? []
     : [`${path}: expected a first comment /** … */ that says what the module is for, got none`]
 }
 
-/** An index.ts in `models/shared` would be a public entry point. `models/index.ts` is its façade. */
-const NO_FACADE = ['runner/sharding', 'models/shared']
+/** An index.ts in `models/shared` would be a public entry point. `models/index.ts` is its façade. Each part of the claims has its own. */
+const NO_FACADE = ['models/shared', 'real-systems/claims']
 
 /** Flags the folders that have no index.ts: top-level ones, or the parts of those that only group features. */
 export function withoutFacade(sources: readonly Source[]): string[] {
@@ -65,7 +65,7 @@ export function withoutFacade(sources: readonly Source[]): string[] {
     sources.flatMap(({ path }) => {
       const [first, second, third] = path.split('/')
       if (second === undefined || isTest(path) || ['cli', 'examples', 'site', 'tools'].includes(first!)) return []
-      if (!['models', 'programs', 'runner', 'systems'].includes(first!)) return [first!]
+      if (!['models', 'real-code', 'real-systems', 'runner', 'sharding'].includes(first!)) return [first!]
       return third === undefined || NO_FACADE.includes(`${first}/${second}`) ? [] : [`${first}/${second}`]
     }),
   )

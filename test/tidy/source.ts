@@ -21,8 +21,11 @@ export function filesBelow(top: URL, ending: RegExp, under = ''): Source[] {
   })
 }
 
+/** The core has a folder `test/`, and so has each leaf. */
+export const isInTestFolder = (path: string): boolean => /^([^/]+\/)?test\//.test(path)
+
 /** Whether a path is a test or test support. */
-export const isTest = (path: string): boolean => /\.test(-d)?\.ts$/.test(path) || path.startsWith('test/')
+export const isTest = (path: string): boolean => /\.test(-d)?\.ts$/.test(path) || isInTestFolder(path)
 
 /** The folder at the top: `kernel`, `explore`, or `index.ts` for a file at the top. */
 export const folderOf = (path: string): string => path.split('/')[0]!

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, type TestContext, test } from 'vitest'
 import { faultline, folder, LONG, quickly } from '../cli/run.js'
-import { splitCases } from '../long-cases.js'
+import { splitCases } from '../harness/long-cases.js'
 import { flowed } from '../traces/flowed.js'
 import { DESIGNS, type Design } from './corpus.js'
 

@@ -52,7 +52,7 @@ function variant(file: string): BuggySubject {
   return { name, setUp }
 }
 
-const LIBRARIES = 'test/libraries/packages'
+const LIBRARIES = 'real-code/test/libraries/packages'
 
 export const buggySubjects = (): BuggySubject[] => [
   ...[paper('epaxos'), paper('zyzzyva', 'general-twin'), paper('fast-hotstuff')].map((each) => ({

@@ -9,7 +9,7 @@ import { formatCount } from './text.js'
 
 export const LOGS_USAGE = 'logs [conform] [lines]'
 
-const MAPPING = fromRoot('test/logs/bench-mapping.ts')
+const MAPPING = fromRoot('real-code/test/logs/bench-mapping.ts')
 const LINES_RECORDED = 100_000
 const BACKUPS = ['backup1', 'backup2', 'backup3', 'backup4']
 

@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import { databaseAdapter } from '../../systems/recording/databases/index.js'
+import { databaseAdapter } from '../../real-systems/recording/databases/index.js'
 import {
   type Adapter,
   generateOperations,
@@ -17,10 +17,10 @@ import {
   type RecorderOperation,
   recordToFile,
   type WorkloadName,
-} from '../../systems/recording/index.js'
-import { PostgresqlServer } from '../../test/servers/postgresql.js'
-import { LOOPBACK, ServerGroup } from '../../test/servers/process.js'
-import { RedisServer } from '../../test/servers/redis.js'
+} from '../../real-systems/recording/index.js'
+import { PostgresqlServer } from '../../real-systems/test/servers/postgresql.js'
+import { LOOPBACK, ServerGroup } from '../../real-systems/test/servers/process.js'
+import { RedisServer } from '../../real-systems/test/servers/redis.js'
 import { cpuSeconds, measureProcess, median, withTimes } from './measure.js'
 import { fromRoot } from './paths.js'
 import { markdown, writeSection } from './results.js'

@@ -2,8 +2,8 @@
 import * as fc from 'fast-check'
 import { Sampler } from '../../explore/index.js'
 import { drawValues } from '../../kernel/draws/index.js'
-import { type AnyReplicatedType, type Packet, Replica } from '../../programs/implementation/internal.js'
 import type { Suite } from '../../properties/index.js'
+import { type AnyReplicatedType, type Packet, Replica } from '../../real-code/implementation/internal.js'
 import { importFile } from '../../runner/loading/index.js'
 import { cpuSeconds, median } from './measure.js'
 import { fromRoot } from './paths.js'
@@ -53,7 +53,7 @@ function measure(run: () => number): { msPerRun: number; steps: number } {
 }
 
 export async function benchReplicated(): Promise<void> {
-  const exported = await importFile(fromRoot('test/libraries/packages/yjs.check.ts'), 'the check of Yjs')
+  const exported = await importFile(fromRoot('real-code/test/libraries/packages/yjs.check.ts'), 'the check of Yjs')
   const [type, { protocol, properties }] = [exported.type as AnyReplicatedType, exported.text as Suite]
   const sampler = new Sampler(protocol, properties)
   // The first round warms up both.

@@ -149,7 +149,7 @@ async function printMemory(seconds: number): Promise<void> {
 async function withServices(action: (project: string) => Promise<void>): Promise<void> {
   const project = mkdtempSync(join(tmpdir(), 'faultline-bench-'))
   try {
-    cpSync(fromRoot('test/simulation/frameworks'), project, { recursive: true })
+    cpSync(fromRoot('real-code/test/simulation/frameworks'), project, { recursive: true })
     const packages = execFileSync(fromRoot('tools/frameworks.sh'), { encoding: 'utf8' }).trim()
     symlinkSync(packages, join(project, 'node_modules'))
     await action(project)
@@ -173,7 +173,7 @@ async function printService(project: string, other: readonly string[]): Promise<
     rows.push([name, seconds.toFixed(1), cpuSeconds.toFixed(1), formatCount(peak / 2 ** 20)])
   }
   const about =
-    'A service on Express and Sequelize with 18 models and 72 routes (`test/simulation/frameworks/ledger`). Two clients make two requests each. CPU time and memory (PSS, sampled every two seconds) include the server.'
+    'A service on Express and Sequelize with 18 models and 72 routes (`real-code/test/simulation/frameworks/ledger`). Two clients make two requests each. CPU time and memory (PSS, sampled every two seconds) include the server.'
   const header = ['work', 'seconds', 'CPU seconds', 'peak MiB']
   if (other.length > 0) table(about, header, rows)
   const own = rows.slice(0, Object.keys(commands).length)
@@ -197,7 +197,7 @@ async function printRepeat(project: string): Promise<void> {
       (cpuSeconds / first.cpuSeconds).toFixed(2),
     ])
     const about =
-      'Five runs of a service on NestJS and TypeORM (`test/simulation/frameworks/coupons`), with an empty cache and then unchanged. CPU time includes the server.'
+      'Five runs of a service on NestJS and TypeORM (`real-code/test/simulation/frameworks/coupons`), with an empty cache and then unchanged. CPU time includes the server.'
     const header = ['check', 'seconds', 'CPU seconds', 'share of the first']
     reportTable('servers', { name: 'repeat', title: 'Real servers: a repeated check', about, header, rows }, true)
   } finally {

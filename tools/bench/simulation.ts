@@ -3,8 +3,8 @@ import { pathToFileURL } from 'node:url'
 import { searchOf } from '../../explore/exhaustive/index.js'
 import { Sampler } from '../../explore/index.js'
 import type { AnyProtocol } from '../../kernel/index.js'
-import { simulation } from '../../programs/simulation/index.js'
 import { type AnyProperty, always } from '../../properties/index.js'
+import { simulation } from '../../real-code/simulation/index.js'
 import { sampleLoad } from './load.js'
 import { cpuSeconds, median, withTimes } from './measure.js'
 import { COMMAND, fromRoot } from './paths.js'
@@ -22,7 +22,7 @@ const checkout = (value: string) => ({ f: 'checkout', value })
 
 const SAGA = {
   name: 'saga',
-  file: pathToFileURL(fromRoot('test/simulation/programs/saga.ts')),
+  file: pathToFileURL(fromRoot('real-code/test/simulation/programs/saga.ts')),
   config: { fixed: true },
   cluster: { shop: 1, db: 1, bank: 1 },
   services: ['db', 'bank'],
@@ -57,7 +57,7 @@ function stepsPerSecond(options: object, runs: number, seed: number): number {
 
 const SPEED_HEADER = ['program', 'runs', 'steps per CPU second']
 const SPEED_METHOD =
-  `Random runs of the saga in \`test/simulation/programs/\`, on one thread and from empty caches; medians of ${ROUNDS} seeds. ` +
+  `Random runs of the saga in \`real-code/test/simulation/programs/\`, on one thread and from empty caches; medians of ${ROUNDS} seeds. ` +
   'With three clients, runs rarely repeat an input history, so most steps execute the program.'
 
 export function benchSimulation(): void {
@@ -84,7 +84,7 @@ export function benchSimulation(): void {
 
 /** Fuzzes the busy saga for this many seconds, as a whole command on two workers. */
 export function benchSimulationMemory(seconds = RECORDED_SECONDS): void {
-  const file = fromRoot('test/simulation/programs/busy.check.ts')
+  const file = fromRoot('real-code/test/simulation/programs/busy.check.ts')
   const args = ['check', file, '--fuzz', `${seconds}s`, '--workers', '2', '--json', '--no-database']
   const { stdout, stderr, end, wall, peak } = timeProcess(process.execPath, [COMMAND, ...args], fromRoot('.'))
   if (end !== 0) throw new Error(`expected check to pass, got ${end}: ${stderr}`)

@@ -3,7 +3,7 @@
 import * as fc from 'fast-check'
 import { lexer, type Token, type Tokens, walkTokens } from 'marked'
 import { describe, expect, it } from 'vitest'
-import { tries } from '../../test/thorough.js'
+import { tries } from '../../test/harness/thorough.js'
 import { arbitraryTrace } from '../../test/traces/arbitrary.js'
 import { failoverLosesWrite, impatientParticipant } from '../../test/traces/fixtures.js'
 import { HOSTILE, hostile } from '../../test/traces/hostile.js'

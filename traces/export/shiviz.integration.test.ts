@@ -1,7 +1,7 @@
 /** Checks the log against ShiViz's parser and clock rules, and its clocks against the trace's messages. */
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { tries } from '../../test/thorough.js'
+import { tries } from '../../test/harness/thorough.js'
 import { arbitraryTrace } from '../../test/traces/arbitrary.js'
 import { fixtures, impatientParticipant } from '../../test/traces/fixtures.js'
 import { hostile } from '../../test/traces/hostile.js'

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { BUDGETS } from '../../kernel/index.js'
-import { tries } from '../../test/thorough.js'
+import { tries } from '../../test/harness/thorough.js'
 import { arbitraryTrace } from '../../test/traces/arbitrary.js'
 import { failoverLosesWrite, fixtures, impatientParticipant } from '../../test/traces/fixtures.js'
 import type { Trace } from '../trace.js'

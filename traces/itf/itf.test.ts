@@ -5,7 +5,7 @@ import stringWidth from 'string-width'
 import { describe, expect, it } from 'vitest'
 import { compareJson } from '../../kernel/base/json.js'
 import { canonicalText, type Json } from '../../kernel/index.js'
-import { tries } from '../../test/thorough.js'
+import { tries } from '../../test/harness/thorough.js'
 import { fromItf, type ItfTrace, isItfTrace, parseItfTrace, renderItfTrace, toItf, traceFindings } from './index.js'
 import schema from './itf.schema.json' with { type: 'json' }
 

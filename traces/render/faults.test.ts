@@ -1,7 +1,7 @@
 /** Records, writes, parses, replays and renders a real run for each fault other than crashes and losses. */
 import { describe, expect, it } from 'vitest'
 import { type AnyProtocol, type Faults, replayExactly, type ScheduledEvent, System } from '../../kernel/index.js'
-import { ballot, dispatcher, greeting, hasty, lease, watchdog } from '../../test/fault-protocols.js'
+import { ballot, dispatcher, greeting, hasty, lease, watchdog } from '../../test/protocols/faults.js'
 import { formatTrace, parseTrace, recordTrace, replayTrace, systemOf, type Trace } from '../index.js'
 import { renderProtocolTrace } from './index.js'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { replayExactly, System } from '../../kernel/index.js'
-import { ToyState, toy, toyWords } from '../../test/protocols.js'
+import { ToyState, toy, toyWords } from '../../test/protocols/minimal.js'
 import { withoutPairs } from './candidates.js'
 import { withoutDetours } from './detours.js'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { System } from '../../kernel/index.js'
-import { pingPong } from '../../test/protocols.js'
-import { randomRun } from '../../test/runs.js'
+import { pingPong } from '../../test/protocols/minimal.js'
+import { randomRun } from '../../test/protocols/runs.js'
 import { Rank } from './rank.js'
 
 test('a shorter run ranks first, and among equally long ones that with fewer faults', () => {

@@ -1,8 +1,8 @@
 /** Shrinking of scenarios: which parts of a configuration and workload may be removed, and when. */
 import { expect, test } from 'vitest'
 import { type AnyProtocol, type Run, System } from '../../kernel/index.js'
-import { erased, type ToyOptions, type ToyState, toy, toyWords } from '../../test/protocols.js'
-import { randomRun, Steered } from '../../test/runs.js'
+import { erased, type ToyOptions, type ToyState, toy, toyWords } from '../../test/protocols/minimal.js'
+import { randomRun, Steered } from '../../test/protocols/runs.js'
 import { failingWithout } from './needs.js'
 import { withEarliestCompletions } from './order.js'
 import type { OperationFreedom } from './scenario.js'

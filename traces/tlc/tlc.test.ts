@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { tries } from '../../test/thorough.js'
+import { tries } from '../../test/harness/thorough.js'
 import { type Itf, type ItfTrace, renderItfTrace } from '../itf/index.js'
 import { isTlcTrace, parseTlcTrace } from './index.js'
 

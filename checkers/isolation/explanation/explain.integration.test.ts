@@ -1,6 +1,6 @@
 /** Verifies explanations against the history using only the steps that they cite. */
 import { expect, test } from 'vitest'
-import { tries } from '../../../test/thorough.js'
+import { tries } from '../../../test/harness/thorough.js'
 import { type RecordedTransactions, sameValue, type Transaction, type Value } from '../../history/index.js'
 import { checkHistory } from '../check.js'
 import { cycleRefutes } from '../levels/cycle-levels.js'

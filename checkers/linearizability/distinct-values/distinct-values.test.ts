@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { tries } from '../../../test/thorough.js'
+import { tries } from '../../../test/harness/thorough.js'
 import { type History, type HistoryEvent, type Operation, pairOperations } from '../../history/index.js'
 import { TestRandom } from '../../testing/random.js'
 import type { NotLinearizableEvidence } from '../explanation/evidence.js'

@@ -1,6 +1,6 @@
 import seedrandom from 'seedrandom'
 import { describe, expect, test } from 'vitest'
-import { tries } from '../../../test/thorough.js'
+import { tries } from '../../../test/harness/thorough.js'
 import { type History, type HistoryEvent, pairOperations } from '../../history/index.js'
 import type { SequentialSpecification } from '../../history/specification.js'
 import { EventTable } from '../../history/table.js'

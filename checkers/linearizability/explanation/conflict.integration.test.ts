@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { tries } from '../../../test/thorough.js'
+import { tries } from '../../../test/harness/thorough.js'
 import { type History, type Value, valueKey } from '../../history/index.js'
 import { linearizable } from '../linearizable.js'
 import { holds } from '../testing/definition.js'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { tries } from '../../../test/thorough.js'
+import { tries } from '../../../test/harness/thorough.js'
 import type { History, HistoryEvent, Value } from '../../history/index.js'
 import { sequential } from '../../sequential-consistency/sequential.js'
 import type { HistoryChecker } from '../../verdict.js'

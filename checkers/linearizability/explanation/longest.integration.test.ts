@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { tries } from '../../../test/thorough.js'
+import { tries } from '../../../test/harness/thorough.js'
 import { sequential } from '../../sequential-consistency/sequential.js'
 import { linearizable } from '../linearizable.js'
 import { isLegalPrefix, type Level, longest } from '../testing/definition.js'

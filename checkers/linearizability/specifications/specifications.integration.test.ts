@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { tries } from '../../../test/thorough.js'
+import { tries } from '../../../test/harness/thorough.js'
 import { type History, type HistoryEvent, pairOperations } from '../../history/index.js'
 import { linearizabilityOutcome } from '../linearizable.js'
 import { holds } from '../testing/definition.js'

@@ -1,5 +1,5 @@
 /** The section of a review page that says what a variant or an edited copy changes, and what that gains and costs. */
-import { type DesignEdits, designEditsOf } from '../../../runner/causes/index.js'
+import { type DesignEdits, designEditsOf } from '../../../runner/check/causes/index.js'
 import type { TargetOutcome } from '../../../runner/check/index.js'
 import { relativeTo } from '../../../runner/platform/index.js'
 import { changeFindings } from '../../text/change-text.js'

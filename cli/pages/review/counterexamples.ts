@@ -1,6 +1,7 @@
 /** The counterexamples of a review page, drawn as in the terminal: one for each violated property of a suite. */
+
+import { counterexampleNotes } from '../../../runner/check/counterexamples/index.js'
 import type { CheckContext, TargetOutcome } from '../../../runner/check/index.js'
-import { counterexampleNotes } from '../../../runner/counterexamples/index.js'
 import { findTitle, renderTrace } from '../../../traces/index.js'
 import { PLAIN_RENDERING } from '../../../traces/render/index.js'
 import { groupBySchedule, replayHint, type SharedRun } from '../../text/counterexample-text.js'

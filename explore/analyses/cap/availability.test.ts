@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { System } from '../../../kernel/index.js'
-import { writeAndReadAt } from '../../../properties/claims/workloads.js'
 import { catalogue } from '../../../properties/index.js'
+import { writeAndReadAt } from '../../../real-systems/claims/statements/workloads.js'
 import { replayTrace } from '../../../traces/index.js'
 import { availabilityOf } from './availability.js'
 

@@ -1,10 +1,10 @@
 /** Compares searches that spill to disk with in-memory ones: counts, levels, verdicts and traces must be equal. */
 import { expect, test } from 'vitest'
 import { isLiveness } from '../../../properties/index.js'
-import { createSearchWorkers } from '../../../runner/exhaust/search-threads.js'
-import { resultOf, smallSearches } from '../../../test/declared-searches.js'
-import { diskInMemory } from '../../../test/disk.js'
-import { oneIn, splitCases } from '../../../test/long-cases.js'
+import { createSearchWorkers } from '../../../runner/search/threads.js'
+import { oneIn, splitCases } from '../../../test/harness/long-cases.js'
+import { resultOf, smallSearches } from '../../../test/searches/declared.js'
+import { diskInMemory } from '../../../test/searches/disk.js'
 
 // Liveness is not checked once states have been spilled.
 const ofSafety = smallSearches.filter(({ properties }) => !properties.some(isLiveness))

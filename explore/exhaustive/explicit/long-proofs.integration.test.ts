@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
 import { catalogue } from '../../../properties/index.js'
-import { oneIn } from '../../../test/long-cases.js'
+import { oneIn } from '../../../test/harness/long-cases.js'
 import { declaredSearch, recordedCountsOf } from '../declared.js'
 import { exhaustVerdictOf } from './conclude.js'
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { oneOf, range, subsetOf, variables } from '../../../kernel/machine/index.js'
 import { always, machineSuite, type Property, sometimes } from '../../../properties/index.js'
-import { exhaustMachine, type MachineSearchOptions } from '../../../test/machines.js'
+import { exhaustMachine, type MachineSearchOptions } from '../../../test/searches/machines.js'
 
 const { machine } = variables(() => ({ n: oneOf(...range(0, 9)), seen: subsetOf(['even']) }))
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { ANY, anyValue, each, MachineSystem, oneOf, range, subsetOf, variables } from '../../../kernel/machine/index.js'
 import { always, eventually, machineSuite } from '../../../properties/index.js'
-import { exhaustMachine } from '../../../test/machines.js'
+import { exhaustMachine } from '../../../test/searches/machines.js'
 import { permutations } from '../../state-space/permutations.js'
 
 const NAMES = ['a', 'b', 'c']

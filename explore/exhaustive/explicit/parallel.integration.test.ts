@@ -1,10 +1,10 @@
 /** Compares parallel searches with sequential ones: counts, levels, verdicts and traces must be equal. */
 import { expect, test } from 'vitest'
 import { machineSpecs } from '../../../properties/index.js'
-import { createSearchWorkers } from '../../../runner/exhaust/search-threads.js'
-import { resultOf, smallSearches } from '../../../test/declared-searches.js'
-import { oneIn, splitCases } from '../../../test/long-cases.js'
-import { exhaustMachine } from '../../../test/machines.js'
+import { createSearchWorkers } from '../../../runner/search/threads.js'
+import { oneIn, splitCases } from '../../../test/harness/long-cases.js'
+import { resultOf, smallSearches } from '../../../test/searches/declared.js'
+import { exhaustMachine } from '../../../test/searches/machines.js'
 import type { SearchWorkers } from '../../engine/engine.js'
 
 /** Workers that take part from the first state on. */

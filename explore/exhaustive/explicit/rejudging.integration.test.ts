@@ -13,9 +13,9 @@ import {
   neverDecreases,
   sometimes,
 } from '../../../properties/index.js'
-import { comparableResult, copyCheckpoint } from '../../../test/checkpoints.js'
-import { diskInMemory } from '../../../test/disk.js'
-import { erased } from '../../../test/protocols.js'
+import { erased } from '../../../test/protocols/minimal.js'
+import { comparableResult, copyCheckpoint } from '../../../test/searches/checkpoints.js'
+import { diskInMemory } from '../../../test/searches/disk.js'
 import { CannotRejudge, ModelMismatch } from '../../engine/query-log.js'
 import { machineChecker } from '../model/machine-instance.js'
 import { searchOf } from '../sound-search.js'

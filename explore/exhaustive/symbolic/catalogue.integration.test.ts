@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import { catalogue } from '../../../properties/index.js'
 import { exhaustiveSystem } from '../../../properties/kinds/exhaustive.js'
 import { exhaustiveProperties } from '../../../properties/kinds/suite.js'
-import { oneIn, splitCases } from '../../../test/long-cases.js'
-import { expectSameAsExplicit, runSymbolic } from '../../../test/symbolic.js'
+import { oneIn, splitCases } from '../../../test/harness/long-cases.js'
+import { expectSameAsExplicit, runSymbolic } from '../../../test/searches/symbolic.js'
 import { reductionsFor } from '../index.js'
 
 /** Larger state spaces are compared with their records instead of a new explicit search. */

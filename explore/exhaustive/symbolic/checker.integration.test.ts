@@ -5,11 +5,11 @@ import { type AnyProtocol, type AnyView, ModelError, type NodeId } from '../../.
 import { eventually } from '../../../properties/kinds/liveness.js'
 import { always, finallyHolds, sometimes } from '../../../properties/kinds/property.js'
 import type { AnyProperty } from '../../../properties/kinds/property-types.js'
-import { ballot, dispatcher, greeting, hasty, lease, watchdog } from '../../../test/fault-protocols.js'
-import { counters, erased, pingPong, stream, ToyState, toy, toyWords } from '../../../test/protocols.js'
-import { randomProtocols } from '../../../test/random-protocol.js'
-import { expectSameAsExplicit, runSymbolic } from '../../../test/symbolic.js'
-import { tries } from '../../../test/thorough.js'
+import { tries } from '../../../test/harness/thorough.js'
+import { ballot, dispatcher, greeting, hasty, lease, watchdog } from '../../../test/protocols/faults.js'
+import { counters, erased, pingPong, stream, ToyState, toy, toyWords } from '../../../test/protocols/minimal.js'
+import { randomProtocols } from '../../../test/protocols/random.js'
+import { expectSameAsExplicit, runSymbolic } from '../../../test/searches/symbolic.js'
 
 const { next, send, setTimer, variant } = toyWords
 const OBSOLETE = { reductions: { obsolete: true } }

@@ -1,6 +1,6 @@
 import { Map, Record, Set } from 'immutable'
 import { expect, test } from 'vitest'
-import { randomSource } from '../../../test/runs.js'
+import { randomSource } from '../../../test/protocols/runs.js'
 import {
   countDistinct,
   ERROR_PERCENT,

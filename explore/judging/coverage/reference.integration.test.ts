@@ -14,8 +14,8 @@ import {
 } from '../../../kernel/index.js'
 import { twoPhaseCommit } from '../../../models/two-phase-commit/index.js'
 import { zookeeperLock } from '../../../models/zookeeper-lock/index.js'
-import { dispatcher, greeting, hasty, lease } from '../../../test/fault-protocols.js'
-import { counters, erased, stream } from '../../../test/protocols.js'
+import { dispatcher, greeting, hasty, lease } from '../../../test/protocols/faults.js'
+import { counters, erased, stream } from '../../../test/protocols/minimal.js'
 import { Sampler } from '../../random/sample/sampler.js'
 import { Coverage } from './coverage.js'
 

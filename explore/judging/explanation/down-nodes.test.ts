@@ -11,7 +11,7 @@ import {
   forEachNodeStep,
   neverDecreases,
 } from '../../../properties/index.js'
-import { erased } from '../../../test/protocols.js'
+import { erased } from '../../../test/protocols/minimal.js'
 import { searchOf } from '../../exhaustive/index.js'
 
 const { role, next, send, setTimer, protocol } = vocabulary<{

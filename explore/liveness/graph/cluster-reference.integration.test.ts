@@ -6,9 +6,9 @@ import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { type AnyProtocol, describe as describeChoice, type State, System } from '../../../kernel/index.js'
 import { type AnyProperty, eventuallyAlways, leadsTo } from '../../../properties/index.js'
-import { sorted } from '../../../test/breadth-first.js'
-import { randomProtocols } from '../../../test/random-protocol.js'
-import { tries } from '../../../test/thorough.js'
+import { tries } from '../../../test/harness/thorough.js'
+import { randomProtocols } from '../../../test/protocols/random.js'
+import { sorted } from '../../../test/reference/breadth-first.js'
 import { protocolChecker } from '../../exhaustive/model/protocol-instance.js'
 
 const STATES_MAX = 120

@@ -9,7 +9,7 @@ import { oneOf, range, variables } from '../../../kernel/machine/index.js'
 import { protocolOf } from '../../../kernel/machine-adapter/internal.js'
 import { eventually, eventuallyAlways, leadsTo, machineSuite } from '../../../properties/index.js'
 import { adaptProperty, type LivenessProperty } from '../../../properties/internal.js'
-import { exhaustMachine } from '../../../test/machines.js'
+import { exhaustMachine } from '../../../test/searches/machines.js'
 import { LassoFinder } from '../progress/index.js'
 
 /** Only `count` is constrained. */

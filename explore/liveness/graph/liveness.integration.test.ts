@@ -11,7 +11,7 @@ import {
   propertiesFor,
 } from '../../../properties/index.js'
 import type { Fairness } from '../../../properties/kinds/property-types.js'
-import { erased, ToyState, toy, toyWords } from '../../../test/protocols.js'
+import { erased, ToyState, toy, toyWords } from '../../../test/protocols/minimal.js'
 import { formatTrace, parseTrace, replayTrace, systemOf, type Trace } from '../../../traces/index.js'
 import { exhaustVerdictOf } from '../../exhaustive/explicit/conclude.js'
 import { type ProtocolSearchOptions, protocolChecker } from '../../exhaustive/model/protocol-instance.js'

@@ -4,7 +4,7 @@ import { oneOf, range, variables } from '../../../kernel/machine/index.js'
 import { eventually, eventuallyAlways, leadsTo, machineSuite, type Property } from '../../../properties/index.js'
 import type { Fairness } from '../../../properties/kinds/property-types.js'
 import { terminationDetectionSpecSuite } from '../../../properties/suites/specs/termination-detection.js'
-import { exhaustMachine, type MachineSearchOptions } from '../../../test/machines.js'
+import { exhaustMachine, type MachineSearchOptions } from '../../../test/searches/machines.js'
 
 const { machine, forSome } = variables(() => ({ at: oneOf(...range(0, 5)), ticks: oneOf(0, 1) }))
 

@@ -1,6 +1,6 @@
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { tries } from '../../../test/thorough.js'
+import { tries } from '../../../test/harness/thorough.js'
 import { canStutter } from './fair-components.js'
 import { STRENGTH } from './fairness.js'
 import { BEYOND_BOUND, GraphBuilder, type TransitionGraph } from './graph.js'

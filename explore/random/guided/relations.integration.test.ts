@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { type AnyProtocol, Run, type State, System } from '../../../kernel/index.js'
 import { raft } from '../../../models/raft/index.js'
-import { randomSource } from '../../../test/runs.js'
+import { randomSource } from '../../../test/protocols/runs.js'
 import { walk } from '../../walks/walk.js'
 import { effectOf, PhasePolicy } from './phases.js'
 import { RelationArchive } from './relation-archive.js'

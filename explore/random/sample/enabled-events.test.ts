@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest'
 import type { AnyProtocol, SystemOptions } from '../../../kernel/index.js'
 import { isEnabled } from '../../../kernel/system/enabled.js'
-import { dispatcher, greeting, hasty, lease } from '../../../test/fault-protocols.js'
-import { counters, stream } from '../../../test/protocols.js'
+import { dispatcher, greeting, hasty, lease } from '../../../test/protocols/faults.js'
+import { counters, stream } from '../../../test/protocols/minimal.js'
 import { Sampler } from './sampler.js'
 
 const NETWORK_FAULTS = { loss: 1, duplication: 1, crash: 1, restart: 1 }

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { AnyView } from '../../../kernel/index.js'
 import { type AnyProperty, always, finallyHolds, sometimes } from '../../../properties/index.js'
-import { erased, type Toy, ToyState, toy, toyWords } from '../../../test/protocols.js'
+import { erased, type Toy, ToyState, toy, toyWords } from '../../../test/protocols/minimal.js'
 import { factsOfRuns, Ledger } from '../../verdicts/ledger/index.js'
 import { PropertyFindings } from './conclude.js'
 import { Sampler } from './sampler.js'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { always, catalogue } from '../../../properties/index.js'
-import { splitCases } from '../../../test/long-cases.js'
+import { splitCases } from '../../../test/harness/long-cases.js'
 import { missesOriginalBug } from './uncaught-bug.js'
 
 const neverStop = () => false

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { ModelError } from '../../../kernel/index.js'
-import { tries } from '../../../test/thorough.js'
+import { tries } from '../../../test/harness/thorough.js'
 import type { Gap } from './facts.js'
 import { errorFact, Ledger, type LedgerFact, runPhases } from './index.js'
 

@@ -2,8 +2,16 @@
 import { describe, expect, test } from 'vitest'
 import { type AnyProtocol, EVENT, kindOf, type Run, System, type SystemOptions } from '../../../kernel/index.js'
 import { tickEvent } from '../../../kernel/system/time/index.js'
-import { counters, erased, pingPong, type ToyOptions, ToyState, toy, toyWords } from '../../../test/protocols.js'
-import { randomSource } from '../../../test/runs.js'
+import {
+  counters,
+  erased,
+  pingPong,
+  type ToyOptions,
+  ToyState,
+  toy,
+  toyWords,
+} from '../../../test/protocols/minimal.js'
+import { randomSource } from '../../../test/protocols/runs.js'
 import { walk } from '../walk.js'
 import { delays } from './delays.js'
 import { type Scheduler, schedulerNamed } from './index.js'

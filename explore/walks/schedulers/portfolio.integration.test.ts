@@ -1,9 +1,9 @@
 /** Which runs of a check `delays` makes. */
 import { expect, test } from 'vitest'
 import { type AnyProtocol, System } from '../../../kernel/index.js'
-import { counters, erased, toy } from '../../../test/protocols.js'
-import { randomSource } from '../../../test/runs.js'
-import { simulateSource } from '../../../test/simulation/inline-program.js'
+import { simulateSource } from '../../../real-code/test/simulation/inline-program.js'
+import { counters, erased, toy } from '../../../test/protocols/minimal.js'
+import { randomSource } from '../../../test/protocols/runs.js'
 import { walk } from '../walk.js'
 import {
   FIRST_LATE_RUN,

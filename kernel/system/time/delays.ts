@@ -1,5 +1,5 @@
 /**
- * What `maxDelay` means for the passing of time. `test/reference-delays.ts` states the same rules plainly.
+ * What `maxDelay` means for the passing of time. `test/reference/delays.ts` states the same rules plainly.
  *
  * Time waits for a message that has used up its delay. Forbidding a late delivery instead would act as a loss without a budget.
  * Only a crash or a partition lets a message expire. It then stays in flight for ever, as any message may without the option, so

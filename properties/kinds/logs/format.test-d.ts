@@ -1,6 +1,6 @@
 /** The lines of a mapping have the types of its model. */
 import { test } from 'vitest'
-import { accountSuite, leaseSuite, relaySuite } from '../../../test/logs/models.js'
+import { accountSuite, leaseSuite, relaySuite } from '../../../real-code/test/logs/models.js'
 import { logFormat } from './format.js'
 
 test('a protocol types messages, operations, states and the configuration', () => {

@@ -1,4 +1,4 @@
-/** Declares how the log of a program maps to the steps of a model. `programs/logs/` checks such logs. */
+/** Declares how the log of a program maps to the steps of a model. `real-code/logs/` checks such logs. */
 import type { NodeId } from '../../../kernel/index.js'
 import type { MachineSuite } from '../machine-suite.js'
 import type { ValuePattern } from '../script-lines.js'

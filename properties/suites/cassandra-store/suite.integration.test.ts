@@ -1,4 +1,4 @@
-import { describeSuite } from '../../../test/sampling.js'
+import { describeSuite } from '../../../test/suites/sampling.js'
 import { cassandraStoreSuite } from './suite.js'
 
 describeSuite(cassandraStoreSuite, 500, { bounds: { 'no-tie-break': 9 }, rareBugs: ['failed-write-replayed'] })

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest'
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import type { ViewOf } from '../../../kernel/index.js'
 import { changeFeed } from '../../../models/change-feed/index.js'
-import { CONTRACT_FIELDS, contractFieldsTable, IN_FLIGHT } from '../../../test/contract-fields.js'
-import { fieldsReadByContract } from '../../../test/field-reads.js'
+import { CONTRACT_FIELDS, contractFieldsTable, IN_FLIGHT } from '../../../test/suites/contract-fields.js'
+import { fieldsReadByContract } from '../../../test/suites/field-reads.js'
 import { always, catalogue, everyStep, neverDecreases, suite } from '../../index.js'
 
 test.each(Object.entries(CONTRACT_FIELDS))(
@@ -18,7 +18,7 @@ test.each(Object.entries(CONTRACT_FIELDS))(
       const fields = reads.get(property.name)?.filter((field) => !allowed.includes(field)) ?? []
       return fields.map((field) => `'${property.name}' reads ${field}`)
     })
-    expect(unlisted, 'make the property a lemma, or list the field in test/contract-fields.ts').toEqual([])
+    expect(unlisted, 'make the property a lemma, or list the field in test/suites/contract-fields.ts').toEqual([])
     expect(new Set([...reads.values()].flat())).toEqual(new Set([...judged, ...errors]))
   },
 )

@@ -7,7 +7,7 @@ import { multiLeader } from '../../../models/multi-leader/index.js'
 import { quorumStore } from '../../../models/quorum-store/index.js'
 import { raft } from '../../../models/raft/index.js'
 import { decide, twoPhaseCommit } from '../../../models/two-phase-commit/index.js'
-import { sample } from '../../../test/sampling.js'
+import { sample } from '../../../test/suites/sampling.js'
 import { catalogue } from '../../index.js'
 import { expectationIn } from '../../internal.js'
 

@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest'
 import { Sampler } from '../../../explore/random/sample/sampler.js'
 import { protocolName } from '../../../kernel/index.js'
-import { SMALL_SEARCH_STATES } from '../../../test/declared-searches.js'
+import { SMALL_SEARCH_STATES } from '../../../test/searches/declared.js'
 import { catalogue } from '../../index.js'
 
 const RUNS_MAX = 10_000

@@ -2,9 +2,9 @@
 import { describe, expect, test } from 'vitest'
 import { advise, DEFAULT_RECHECK, Rechecker, type RemedyAdvice } from '../../../explore/analyses/advice/index.js'
 import { listRemedies } from '../../../explore/vary/config-patches.js'
-import { oneIn, splitCases } from '../../../test/long-cases.js'
-import { findCounterexample } from '../../../test/remedies.js'
-import { isThorough } from '../../../test/thorough.js'
+import { oneIn, splitCases } from '../../../test/harness/long-cases.js'
+import { isThorough } from '../../../test/harness/thorough.js'
+import { findCounterexample } from '../../../test/suites/remedies.js'
 import { type AnyProperty, catalogue, expectationOf, propertiesFor, type Suite } from '../../index.js'
 
 /** Lowers only the minimum for remedies that the suite predicts to work. Each recheck still scales to its violation. */

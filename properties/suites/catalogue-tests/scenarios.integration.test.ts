@@ -8,8 +8,8 @@ import {
   ScenarioSpace,
   summariseScenarios,
 } from '../../../explore/vary/index.js'
-import { oneIn, splitCases } from '../../../test/long-cases.js'
-import { isThorough } from '../../../test/thorough.js'
+import { oneIn, splitCases } from '../../../test/harness/long-cases.js'
+import { isThorough } from '../../../test/harness/thorough.js'
 import { catalogue } from '../../catalogue.js'
 import { requiredOutcome } from '../../internal.js'
 import { expectationIn } from '../../kinds/suite.js'

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { applyMutant, type Mutant } from '../../../explore/analyses/mutation/index.js'
 import { type AnyProtocol, vocabularyOf } from '../../../kernel/index.js'
 import { orchestratedSaga } from '../../../models/orchestrated-saga/index.js'
-import { expected, sample } from '../../../test/sampling.js'
+import { expected, sample } from '../../../test/suites/sampling.js'
 import { always, catalogue, propertiesOf, type Suite, suite } from '../../index.js'
 
 const shipped = (name: string): Suite => catalogue.find(({ protocol }) => protocol.name === name)!

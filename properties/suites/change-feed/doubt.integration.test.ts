@@ -3,7 +3,7 @@ import { List, Record } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import { type OpId, vocabularyOf } from '../../../kernel/index.js'
 import { type Config, changeFeed, type Request, reusesRevisionIds } from '../../../models/change-feed/index.js'
-import { brokenPromises } from '../../../test/contract-alone.js'
+import { brokenPromises } from '../../../test/suites/contract-alone.js'
 import { incrementsCount, leadersConverge, replacedValuesVanish, writesSurvive } from './contract.js'
 import { changeFeedSuite } from './suite.js'
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { vocabularyOf } from '../../../kernel/index.js'
 import { citus, recoversActiveTransactions } from '../../../models/citus/index.js'
-import { brokenPromises } from '../../../test/contract-alone.js'
+import { brokenPromises } from '../../../test/suites/contract-alone.js'
 import { NO_LOSS } from '../stores/index.js'
 import { citusSuite } from './suite.js'
 

@@ -1,4 +1,4 @@
-import { describeSuite } from '../../../test/sampling.js'
+import { describeSuite } from '../../../test/suites/sampling.js'
 import { commitVisibilitySuite } from './suite.js'
 
 describeSuite(commitVisibilitySuite, 600)

@@ -1,4 +1,4 @@
-import { describeSuite } from '../../../test/sampling.js'
+import { describeSuite } from '../../../test/suites/sampling.js'
 import { consumerGroupSuite } from './suite.js'
 
 describeSuite(consumerGroupSuite, 400)

@@ -14,7 +14,7 @@ import {
 } from '../../../models/crdts/index.js'
 import type { Rga, Vertex } from '../../../models/crdts/types/list.js'
 import type { Timestamp } from '../../../models/crdts/types/timestamp.js'
-import { brokenPromises } from '../../../test/contract-alone.js'
+import { brokenPromises } from '../../../test/suites/contract-alone.js'
 import { expectationIn } from '../../internal.js'
 import type { Suite } from '../../kinds/suite-types.js'
 import { crdtDeltaSuite } from '../crdt-delta/suite.js'

@@ -1,4 +1,4 @@
-import { describeSuite } from '../../../test/sampling.js'
+import { describeSuite } from '../../../test/suites/sampling.js'
 import { dynamoStoreSuite } from './suite.js'
 
 describeSuite(dynamoStoreSuite, 500, { rareBugs: ['epoch-from-copy'] })

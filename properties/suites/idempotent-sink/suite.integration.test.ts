@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type AnyProtocol, vocabularyOf } from '../../../kernel/index.js'
 import { guardedByRunId, idempotentSink } from '../../../models/idempotent-sink/index.js'
-import { describeSuite, sample } from '../../../test/sampling.js'
+import { describeSuite, sample } from '../../../test/suites/sampling.js'
 import { idempotentSinkSuite } from './suite.js'
 
 describeSuite(idempotentSinkSuite, 1000)

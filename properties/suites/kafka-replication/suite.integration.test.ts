@@ -6,7 +6,7 @@
 import { expect, test } from 'vitest'
 import { check } from '../../../api/check.js'
 import { testSuite } from '../../../api/vitest.js'
-import { tries } from '../../../test/thorough.js'
+import { tries } from '../../../test/harness/thorough.js'
 import { kafkaReplicationSuite } from './suite.js'
 
 testSuite(kafkaReplicationSuite, { seed: 3, runs: tries(400, 5_000) })

@@ -2,7 +2,7 @@
 import { test } from 'vitest'
 import { isLater } from '../../../models/multi-leader/conflicts.js'
 import { arrivalWins, multiLeader, variant } from '../../../models/multi-leader/index.js'
-import { expectCaught } from '../../../test/caught.js'
+import { expectCaught } from '../../../test/suites/caught.js'
 import { multiLeaderSuite } from './suite.js'
 
 test('an older timestamp that wins drops the wrong write', () => {

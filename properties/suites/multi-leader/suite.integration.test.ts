@@ -1,4 +1,4 @@
-import { describeSuite } from '../../../test/sampling.js'
+import { describeSuite } from '../../../test/suites/sampling.js'
 import { multiLeaderSuite } from './suite.js'
 
 describeSuite(multiLeaderSuite, 500)

@@ -1,4 +1,4 @@
-import { describeSuite } from '../../../test/sampling.js'
+import { describeSuite } from '../../../test/suites/sampling.js'
 import { orderSagaSuite } from './suite.js'
 
 describeSuite(orderSagaSuite, 1000)

@@ -1,4 +1,4 @@
-import { describeSuite } from '../../../test/sampling.js'
+import { describeSuite } from '../../../test/suites/sampling.js'
 import { outputCommitterSuite } from './suite.js'
 
 describeSuite(outputCommitterSuite, 400)

@@ -2,7 +2,7 @@
 import { test } from 'vitest'
 import { vocabularyOf } from '../../../kernel/index.js'
 import { minorityQuorum, noQuery, noWriteBack, quorumStore } from '../../../models/quorum-store/index.js'
-import { expectCaught } from '../../../test/caught.js'
+import { expectCaught } from '../../../test/suites/caught.js'
 import { quorumStoreSuite } from './suite.js'
 
 const { variant, next } = vocabularyOf(quorumStore)

@@ -1,4 +1,4 @@
-import { describeSuite } from '../../../test/sampling.js'
+import { describeSuite } from '../../../test/suites/sampling.js'
 import { quorumStoreSuite } from './suite.js'
 
 describeSuite(quorumStoreSuite, 800, { bounds: { 'no-write-back': 14 } })

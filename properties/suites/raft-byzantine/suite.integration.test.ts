@@ -1,4 +1,4 @@
-import { describeDecided } from '../../../test/decided.js'
+import { describeDecided } from '../../../test/suites/decided.js'
 import { raftByzantineSuite } from './suite.js'
 
 describeDecided(raftByzantineSuite, { neverQuiescent: true })

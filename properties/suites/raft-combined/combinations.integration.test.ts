@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { Sampler } from '../../../explore/index.js'
 import { drawValues } from '../../../kernel/draws/index.js'
 import { raftCombined } from '../../../models/raft-combined/index.js'
-import { tries } from '../../../test/thorough.js'
+import { tries } from '../../../test/harness/thorough.js'
 import { expectationIn, propertiesFor } from '../../kinds/suite.js'
 import { raftCombinedSuite as suite } from './suite.js'
 

@@ -7,7 +7,7 @@ import {
   raftCombined,
   trustsTrailingEntries,
 } from '../../../models/raft-combined/index.js'
-import { brokenPromises } from '../../../test/contract-alone.js'
+import { brokenPromises } from '../../../test/suites/contract-alone.js'
 import { raftCombinedSuite } from './suite.js'
 
 const MEMBERSHIP = 'a server that has applied its whole log uses the committed membership'

@@ -1,6 +1,6 @@
 /** A quick guard. Several witnesses and expected violations are too rare for a few runs, and are left to `check`. */
 import { expect, test } from 'vitest'
-import { catchVariant, expected, sample } from '../../../test/sampling.js'
+import { catchVariant, expected, sample } from '../../../test/suites/sampling.js'
 import { raftCombinedSuite as suite } from './suite.js'
 
 const RUNS = 5

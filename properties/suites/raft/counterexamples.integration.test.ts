@@ -4,7 +4,7 @@ import { Judge } from '../../../explore/index.js'
 import { explain } from '../../../explore/judging/recorded.js'
 import { describe as describeChoice, Run, type ScheduledEvent, System } from '../../../kernel/index.js'
 import { commitsEarlierTerms } from '../../../models/raft/index.js'
-import { catchVariant } from '../../../test/sampling.js'
+import { catchVariant } from '../../../test/suites/sampling.js'
 import { raftLeaseSuite } from '../raft-lease/suite.js'
 import { raftSuite } from './suite.js'
 

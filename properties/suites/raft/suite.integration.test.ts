@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { testSuite } from '../../../api/vitest.js'
 import { targetOf } from '../../../test/cli/contract.js'
 import { folder, quickly } from '../../../test/cli/run.js'
-import { tries } from '../../../test/thorough.js'
+import { tries } from '../../../test/harness/thorough.js'
 import { raftSuite } from './suite.js'
 
 testSuite({ ...raftSuite, variants: [] }, { runs: tries(310, 5_000) })

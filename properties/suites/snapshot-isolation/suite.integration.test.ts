@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { lastCommitterWins, readsCommitted } from '../../../models/snapshot-isolation/index.js'
-import { brokenPromises } from '../../../test/contract-alone.js'
-import { describeSuite } from '../../../test/sampling.js'
+import { brokenPromises } from '../../../test/suites/contract-alone.js'
+import { describeSuite } from '../../../test/suites/sampling.js'
 import { snapshotIsolationSuite } from './suite.js'
 
 describeSuite(snapshotIsolationSuite, 500)

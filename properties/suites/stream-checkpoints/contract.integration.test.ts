@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { System, vocabularyOf } from '../../../kernel/index.js'
 import { streamCheckpoints } from '../../../models/stream-checkpoints/index.js'
-import { expected, sample } from '../../../test/sampling.js'
+import { expected, sample } from '../../../test/suites/sampling.js'
 import { allArrive, noSurplus } from './results.js'
 import { streamCheckpointsSuite as suite } from './suite.js'
 

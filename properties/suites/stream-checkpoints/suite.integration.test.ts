@@ -1,4 +1,4 @@
-import { describeSuite } from '../../../test/sampling.js'
+import { describeSuite } from '../../../test/suites/sampling.js'
 import { streamCheckpointsSuite } from './suite.js'
 
 describeSuite(streamCheckpointsSuite, 300)

@@ -1,4 +1,4 @@
-import { describeSuite } from '../../../test/sampling.js'
+import { describeSuite } from '../../../test/suites/sampling.js'
 import { standbyReadsSuite } from '../standby-reads/suite.js'
 import { streamingReplicationSuite } from './suite.js'
 

@@ -1,4 +1,4 @@
-import { describeSuite } from '../../../test/sampling.js'
+import { describeSuite } from '../../../test/suites/sampling.js'
 import { twoPhaseCommitSuite } from './suite.js'
 
 describeSuite(twoPhaseCommitSuite, 1000)

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { exhaustVerdictOf, searchOf } from '../../../explore/exhaustive/index.js'
 import { type AnyProtocol, vocabularyOf } from '../../../kernel/index.js'
 import { announce, xaCommit } from '../../../models/xa-commit/index.js'
-import { describeSuite } from '../../../test/sampling.js'
+import { describeSuite } from '../../../test/suites/sampling.js'
 import { propertiesFor } from '../../index.js'
 import { xaCommitSuite } from './suite.js'
 

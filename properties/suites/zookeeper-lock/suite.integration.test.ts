@@ -1,4 +1,4 @@
-import { describeDecided } from '../../../test/decided.js'
+import { describeDecided } from '../../../test/suites/decided.js'
 import { zookeeperLockSuite } from './suite.js'
 
 describeDecided(zookeeperLockSuite, { bounds: { 'creates-again': 18 } })

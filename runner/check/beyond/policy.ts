@@ -5,10 +5,10 @@
 import { isReachability, isSafety } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, isShipped, modelKind, predicateOf } from '../../../kernel/index.js'
 import { type AnyProperty, propertiesFor, type Suite } from '../../../properties/index.js'
-import { needsComparison } from '../../counterexamples/inherited.js'
 import { isUntouchedCopy } from '../../loading/copies.js'
 import { expected, isGeneral, type Target } from '../../loading/targets.js'
 import { limitAt, PHASE_BUDGETS } from '../budgets.js'
+import { needsComparison } from '../counterexamples/inherited.js'
 import { needsDirectRuns } from '../direct-runs.js'
 
 /**

@@ -1,7 +1,7 @@
 /** States the result of a short search with the conditions that the proof of an ordinary check would have. */
 import type { CleanSearch } from '../../../explore/analyses/blame/index.js'
-import { limitProof } from '../../deadlines/index.js'
 import type { Target } from '../../loading/targets.js'
+import { limitProof } from '../deadlines/index.js'
 import { proofConditionOf } from '../proof.js'
 import type { ShortSearchOutput } from './result.js'
 

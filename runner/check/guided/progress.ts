@@ -57,3 +57,6 @@ export class GuidedProgress {
     this.#lastTurns.set(strategy, { steps, coverage, isExhausted })
   }
 }
+
+/** Receives the steps since the last call, and the cells so far. */
+export type GuidedListener = (steps: number, cells: number) => void

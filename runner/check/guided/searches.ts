@@ -5,6 +5,7 @@
  * `goals.open` names the properties to look for. The work ends when all of them have a witness, or any of `goals.until`
  * has.
  */
+
 import type { GuidedRequest, GuidedResult } from '../../../explore/random/guided/index.js'
 import { errorFact, factsOfGuidedSearch } from '../../../explore/verdicts/ledger/index.js'
 import { count } from '../../../traces/render/index.js'
@@ -14,9 +15,6 @@ import type { CheckState } from '../check-state.js'
 import { type GuidedPlan, nthSearchPlan, turnsOf } from './plan.js'
 import type { GuidedProgress } from './progress.js'
 import type { GuidedOutput } from './result.js'
-
-/** Receives the steps since the last call, and the cells so far. */
-export type GuidedListener = (steps: number, cells: number) => void
 
 /** Number of intervals at which `fuzz` records coverage. */
 const GROWTH_POINTS = 8

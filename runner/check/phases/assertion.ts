@@ -11,8 +11,8 @@
 import { failedAssertionOf, failureKindOf, type StepFailureKind } from '../../../kernel/vocabulary/assertions/index.js'
 import { isAssertionsProperty } from '../../../properties/internal.js'
 import { FAILURE_PROPERTIES } from '../../../properties/kinds/failures/index.js'
-import { traceAssertion } from '../../counterexamples/assertions.js'
 import type { SharedPhase } from '../check-state.js'
+import { traceAssertion } from '../counterexamples/assertions.js'
 
 const STOP_REASONS = { assertion: 'stopped by the failed assertion', exception: 'stopped by the exception' }
 

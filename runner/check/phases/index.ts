@@ -8,9 +8,10 @@
  *
  * A phase is skipped after an error, and once `--bail` has its violation, unless it has `isMandatory`.
  */
-import { searchForProof } from '../../proofs/required-search.js'
-import { withdrawUnprovedPasses } from '../../proofs/withdraw-passes.js'
+
 import type { CheckPhase } from '../check-state.js'
+import { searchForProof } from '../proofs/required-search.js'
+import { withdrawUnprovedPasses } from '../proofs/withdraw-passes.js'
 import { traceFailedAssertion } from './assertion.js'
 import { besideBoundedSearch } from './bounded.js'
 import { searchLaterHorizons } from './deadlines.js'

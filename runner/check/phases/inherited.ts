@@ -11,9 +11,9 @@
  */
 import type { WitnessFact } from '../../../explore/verdicts/ledger/index.js'
 import type { Trace } from '../../../traces/index.js'
-import { COMPARISON_EFFORTS, runBaseComparison } from '../../counterexamples/base-comparison.js'
-import { needsComparison } from '../../counterexamples/inherited.js'
 import type { SharedPhase } from '../check-state.js'
+import { COMPARISON_EFFORTS, runBaseComparison } from '../counterexamples/base-comparison.js'
+import { needsComparison } from '../counterexamples/inherited.js'
 import { breaksContract } from '../goal.js'
 
 export const compareInherited: SharedPhase = {

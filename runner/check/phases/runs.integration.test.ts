@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { Sampler } from '../../../explore/index.js'
 import { catalogue } from '../../../properties/index.js'
-import { randomSource } from '../../../test/runs.js'
+import { randomSource } from '../../../test/protocols/runs.js'
 import { protocolIn } from '../../loading/find-protocol.js'
 import { allTargets, type Target } from '../../loading/targets.js'
 import type { Job } from '../../workers/messages.js'

@@ -14,10 +14,10 @@ import { isSafety } from '../../../kernel/base/property-kinds/index.js'
 import type { AnyScript } from '../../../properties/internal.js'
 import { declaredHorizonOf } from '../../loading/declared-horizon.js'
 import { applicableScripts } from '../../loading/targets.js'
-import { continueInPool, followInPool, type ScriptContext, type ScriptPlan } from '../../scripts/index.js'
 import { BEYOND } from '../beyond/policy.js'
 import type { SharedPhase, SharedState } from '../check-state.js'
 import { breaksContract, decisiveAmong } from '../goal.js'
+import { continueInPool, followInPool, type ScriptContext, type ScriptPlan } from '../scripts/index.js'
 import { phaseMemory } from './memory.js'
 
 /** `steps` is the budget of the last search from each script. It is undefined before the scripts are followed. */

@@ -10,8 +10,8 @@
  */
 import { type LedgerFact, runPhases } from '../../../explore/verdicts/ledger/index.js'
 import { ASSERTIONS_HOLD } from '../../../properties/kinds/failures/index.js'
-import { violatedFailureProperties } from '../../counterexamples/assertions.js'
 import { type CheckPhase, CheckState, type SharedState } from '../check-state.js'
+import { violatedFailureProperties } from '../counterexamples/assertions.js'
 import { isSafetySettled } from '../proof.js'
 import type { SamplingPlan } from '../sampling-plan.js'
 import { mayDependOnStream } from '../streams/facts.js'

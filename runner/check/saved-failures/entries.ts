@@ -24,7 +24,6 @@ import { warn } from '../../platform/environment.js'
 import { UsageError } from '../../platform/errors.js'
 import { firstUnusedName } from '../../platform/file-names.js'
 import { createText, DATABASE_FOLDER, hideDatabaseFromGit, type WriteOptions, writeText } from '../../platform/files.js'
-import type { Rerun } from './rerun.js'
 
 /** Unusable entries are moved here rather than deleted. */
 const SET_ASIDE_FOLDER = join(DATABASE_FOLDER, 'set-aside')
@@ -175,5 +174,3 @@ const isMissing = (error: unknown): boolean => (error as { code?: string }).code
 /** Resolves the path of an entry's model, which is stored relative to the entry's folder. */
 export const modelFileOf = ({ file, trace }: DatabaseEntry): string | null =>
   trace.modelFile === null ? null : join(dirname(file), trace.modelFile)
-
-export const failsAgain = (reruns: readonly Rerun[] = []): boolean => reruns.some(({ status }) => status === 'fails')

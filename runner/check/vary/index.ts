@@ -4,7 +4,9 @@
  * around that.
  */
 export { scenarioCommand, scenarioFlags, varyJson } from './json.js'
+export type { VaryPlan } from './plan.js'
 export { varyPlan } from './plan.js'
 export { runVary, type VaryContext, type VaryRun } from './run.js'
 export type { VaryOutcome } from './scenarios.js'
+export { varyScenarios } from './scenarios.js'
 export { scenarioCountsText, scenarioFailureText, scenarioWarningLines } from './text.js'

@@ -2,12 +2,13 @@
  * The implementation of `check --vary` that the command line, the library and the Vitest adapter share. It checks the
  * scenarios of one target after another (`scenarios.ts`), saves their traces, and summarises the outcomes.
  */
-import { EffectWatch } from '../../change/index.js'
-import { traceSaver } from '../../counterexamples/save-traces.js'
+
 import type { RunProgress } from '../../options/types.js'
 import type { RunSummary } from '../../summary/index.js'
 import type { WorkerPool } from '../../workers/pool.js'
 import { withinLimit } from '../../workers/within-limit.js'
+import { EffectWatch } from '../change/index.js'
+import { traceSaver } from '../counterexamples/save-traces.js'
 import type { CheckFlags } from '../options.js'
 import { ProgressCounter } from '../progress-counter.js'
 import { type CheckContext, checkContextOf } from '../report-context.js'

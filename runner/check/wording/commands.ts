@@ -1,30 +1,13 @@
-/**
- * Builds the commands that reports suggest. The user pastes them into a shell, so each is quoted, names its target as
- * the command line expects, and carries the configuration and fault budgets that it is meant to check.
- */
+/** Builds the commands that repeat a check, or a part of it, with the flags on which its result depends. */
 import { DEPTH_DEFAULT } from '../../../explore/index.js'
-import { textOrJson } from '../../../kernel/base/index.js'
-import { applicableFaults, type FaultBudgets } from '../../loading/fault-budgets.js'
 import type { Target } from '../../loading/targets.js'
 import { SEED_DEFAULT } from '../../options/index.js'
 import { relativeTo } from '../../platform/file-names.js'
-import { faultlineCommand, shellCommand } from '../../platform/shell-command.js'
+import { shellCommand } from '../../platform/shell-command.js'
 import type { GuidedOrigin } from '../guided/result.js'
 import type { CheckContext } from '../report-context.js'
 import { allProperties } from '../target-outcome.js'
-
-interface Setting {
-  readonly config?: string | object
-  readonly faults?: Readonly<Record<string, number>> | undefined
-}
-
-/** Example: `faultline exhaust counter.ts/countingSuite --config three`. */
-export const commandForTarget = (verb: 'check' | 'exhaust', target: Target, setting: Setting = {}): string =>
-  commandFor(verb, [targetArgument(target)], setting)
-
-/** The same in the target's own configuration, with the budgets that the check was given. */
-export const commandInSetting = (verb: 'check' | 'exhaust', target: Target, faults: FaultBudgets): string =>
-  commandForTarget(verb, target, { config: target.config, faults: applicableFaults(target, faults) })
+import { commandFor, commandForTarget, commandInSetting } from './target-commands.js'
 
 /**
  * Returns the command that checks all files again that were named as a whole, or `undefined` if the target is from
@@ -71,22 +54,6 @@ export function commandWithoutBail(target: Target, context: CheckContext): strin
       ? commandInSetting('check', target, context.faults)
       : (commandForFiles(target, context) ?? commandForTarget('check', target, { faults: context.faults }))
   return withFlags(command, repeatedFlags(context))
-}
-
-function commandFor(verb: 'check' | 'exhaust', targets: readonly string[], { config, faults }: Setting): string {
-  const limits = faults && JSON.stringify(faults, (_, limit: unknown) => (limit === Infinity ? null : limit))
-  return faultlineCommand(
-    verb,
-    ...targets,
-    ...(config === undefined ? [] : ['--config', textOrJson(config)]),
-    ...(limits === undefined ? [] : ['--faults', limits]),
-  )
-}
-
-/** Returns the target as a command-line argument. */
-function targetArgument({ name, reference: { file, suite, variant } }: Target): string {
-  if (file === null) return name
-  return [relativeTo('.', file), suite, ...(variant === null ? [] : [variant])].join('/')
 }
 
 /** Repeats the guided search that decided a property. It does not depend on the random runs, so one run is enough. */

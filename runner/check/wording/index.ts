@@ -1,7 +1,7 @@
 /** Phrases and commands that the text report, the pages and JSON share. */
 
 export { assumptionPhrases } from './assumptions.js'
-export { commandForTarget, guidedCommand } from './commands.js'
+export { guidedCommand } from './commands.js'
 export { errorBudgetOf } from './error-budget.js'
 export { budgetsText, countOfBudget, limitsText, reachedWithText } from './faults-text.js'
 export { livenessGaps, livenessPassText } from './liveness-text.js'
@@ -16,6 +16,7 @@ export {
   searchedText,
   unprovedPasses,
 } from './searched-text.js'
+export { commandForTarget } from './target-commands.js'
 export { type CheckedSetting, findUnchecked, type Unchecked } from './unchecked.js'
 export { coveredBudgets, unexercisedWarnings } from './unexercised.js'
 export { warningLines, warningsJson } from './warnings.js'

@@ -12,8 +12,8 @@ import { shellCommand } from '../../platform/shell-command.js'
 import type { CheckContext } from '../report-context.js'
 import type { CheckedProperty } from '../result.js'
 import type { TargetOutcome } from '../target-outcome.js'
-import { commandInSetting } from './commands.js'
 import { countOfBudget } from './faults-text.js'
+import { commandInSetting } from './target-commands.js'
 
 /** The outcome of a valid liveness property. `within` qualifies a proof. */
 export function livenessPassText({ upTo, view }: Pick<CheckedProperty, 'upTo' | 'view'>, within: string): string {

@@ -11,10 +11,11 @@ import { shellCommand } from '../../platform/shell-command.js'
 import { RUNS_DEFAULT } from '../options.js'
 import type { CheckContext } from '../report-context.js'
 import type { TargetOutcome } from '../target-outcome.js'
-import { commandForFiles, commandForTarget, commandInSetting } from './commands.js'
+import { commandForFiles } from './commands.js'
 import { furtherLivenessSearch, isTooWideToExhaust } from './liveness-text.js'
 import { provedScopesOf, scopeCommand } from './scopes.js'
 import { allStatesCommand, unprovedPasses } from './searched-text.js'
+import { commandForTarget, commandInSetting } from './target-commands.js'
 
 export interface NextStep {
   /** A few words that say what the command adds. */

@@ -22,9 +22,9 @@ import { ALL_SAFETY, selectsAllSafety } from '../../loading/property-selection.j
 import { shellCommand } from '../../platform/shell-command.js'
 import type { ProvedScopeOutput } from '../result.js'
 import type { TargetOutcome } from '../target-outcome.js'
-import { commandForTarget } from './commands.js'
 import { errorBudgetOf } from './error-budget.js'
 import { countOfBudget, faultKindsText } from './faults-text.js'
+import { commandForTarget } from './target-commands.js'
 
 const SHOWN_MAX = 3
 

@@ -15,8 +15,8 @@ import { holdsInAllStates } from '../proof.js'
 import type { CheckContext } from '../report-context.js'
 import type { CheckedProperty } from '../result.js'
 import type { TargetOutcome } from '../target-outcome.js'
-import { commandForTarget } from './commands.js'
 import { isTooWideToExhaust, livenessPassText } from './liveness-text.js'
+import { commandForTarget } from './target-commands.js'
 
 /** Example: `every state within 9 steps (199,974 states); restricted to no operations, loss 0 (26 states)`. */
 export function searchedText({ searched, target }: TargetOutcome): string | undefined {

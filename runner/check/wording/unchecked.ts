@@ -14,8 +14,8 @@ import { isImplicitProperty } from '../../../properties/kinds/deadlock/index.js'
 import { count } from '../../../traces/render/index.js'
 import type { FaultBudgets } from '../../loading/fault-budgets.js'
 import { configName, exhaustiveScopesOf, type Target } from '../../loading/targets.js'
-import { commandForTarget } from './commands.js'
 import { faultKindsText } from './faults-text.js'
+import { commandForTarget } from './target-commands.js'
 
 export interface Unchecked {
   /** A noun phrase, such as `crashes and partitions`. */

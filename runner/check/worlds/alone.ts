@@ -1,14 +1,14 @@
 /** Searches beyond the named configurations of a suite without a full check of them, for `--vary` and for a test of its own. */
 
 import type { Suite } from '../../../properties/index.js'
-import { EffectWatch } from '../../change/index.js'
-import { traceSaver } from '../../counterexamples/save-traces.js'
 import type { WorkerPool } from '../../workers/pool.js'
 import type { Stop } from '../../workers/stop.js'
 import { withinLimit } from '../../workers/within-limit.js'
 import { withAssumptionsTried } from '../assuming/beyond-trial.js'
 import { BEYOND } from '../beyond/policy.js'
+import { EffectWatch } from '../change/index.js'
 import { worldContextOf } from '../check-targets.js'
+import { traceSaver } from '../counterexamples/save-traces.js'
 import type { CheckFlags } from '../options.js'
 import { safetyPhases } from '../phases/index.js'
 import { checkPlan } from '../plan.js'

@@ -16,7 +16,6 @@ import { isLiveness, isReachability } from '../../../kernel/base/property-kinds/
 import { catchModelError, ModelError } from '../../../kernel/index.js'
 import { buildCluster } from '../../../kernel/system/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
-import type { WithComparedSteps } from '../../change/compared-steps.js'
 import { withTimeOfRun } from '../../loading/leaping-target.js'
 import type { Target } from '../../loading/targets.js'
 import { wireTarget } from '../../loading/wire-target.js'
@@ -25,6 +24,7 @@ import { answerTo, consumeBatches, SHRINK_GRACE } from '../../workers/deadline.j
 import type { Answers } from '../../workers/messages.js'
 import { BEYOND, type StageTurn } from '../beyond/policy.js'
 import { PHASE_BUDGETS } from '../budgets.js'
+import type { WithComparedSteps } from '../change/compared-steps.js'
 import { runDirectly } from '../direct-runs.js'
 import { hasMixedWorkload } from '../mixed-workload.js'
 import {

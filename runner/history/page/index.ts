@@ -1,2 +1,3 @@
 /** Selects what a history page shows. */
+export { pageFileOf } from './history-file.js'
 export { briefSentences, truncateForPage } from './sentences.js'

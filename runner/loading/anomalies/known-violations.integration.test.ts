@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { catalogue } from '../../../properties/index.js'
-import { findCounterexample } from '../../../test/remedies.js'
+import { findCounterexample } from '../../../test/suites/remedies.js'
 import { propertyTitle } from '../../../traces/index.js'
 import { systemCalled } from '../cited-systems.js'
 import { expected, namedTarget } from '../targets.js'

@@ -3,14 +3,14 @@ import { getHeapStatistics } from 'node:v8'
 import { forgetModels } from '../../../kernel/base/index.js'
 import { installGuards } from '../../../kernel/guards/index.js'
 import { hookIterators, hookSetOperations } from '../../../kernel/guards/slips/index.js'
-import { trackModelModules } from '../../loading/compiler/reloadable-modules.js'
+import { trackModelModules } from '../../compiler/reloadable-modules.js'
 import { captureGlobalState, findGlobalChange } from './global-state.js'
 
 export {
   arePackagesUnchanged,
   type PackageFingerprints,
   packageFingerprints,
-} from '../../loading/compiler/reloadable-modules.js'
+} from '../../compiler/reloadable-modules.js'
 
 /** Earlier versions of a model stay in memory, and must leave the next check most of the heap. */
 const HEAP_SHARE_MAX = 1 / 4

@@ -2,7 +2,7 @@
 import { excerptOf } from '../../../cli/pages/source/excerpt.js'
 
 import { modelKind, protocolName } from '../../../kernel/index.js'
-import { instrumentedModel } from '../../../runner/causes/index.js'
+import { instrumentedModel } from '../../../runner/check/causes/index.js'
 import type { Target } from '../../../runner/loading/index.js'
 import { type StepCode, systemOf, type Trace } from '../../../traces/index.js'
 import type { ReportSources, SourceFunction } from '../../../traces/report/index.js'

@@ -1,6 +1,6 @@
 /** The same seed gives byte-identical results for any number of workers. */
 import { expect, test } from 'vitest'
-import { isThorough, tries } from '../../thorough.js'
+import { isThorough, tries } from '../../harness/thorough.js'
 import { type CheckOutput, targetOf } from '../contract.js'
 import { type Ended, faultline, filesIn, folder, LONG, quickly } from '../run.js'
 

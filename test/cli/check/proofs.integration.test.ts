@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { splitCases } from '../../long-cases.js'
+import { splitCases } from '../../harness/long-cases.js'
 import { faultline, folder, quickly } from '../run.js'
 
 const QUICK = '--workers 1 --runs 1500'

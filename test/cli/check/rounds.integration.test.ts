@@ -1,8 +1,8 @@
 /** `check` works in rounds: where the effort goes, and what is kept when it stops early. */
 import { expect, test } from 'vitest'
+import { wordsOf } from '../../../real-systems/test/cli/printed-command.js'
 import type { TargetOutput } from '../../../runner/check/result.js'
-import { splitCases } from '../../long-cases.js'
-import { wordsOf } from '../printed-command.js'
+import { splitCases } from '../../harness/long-cases.js'
 import { faultline, LONG, model, quickly } from '../run.js'
 import { observe, projectWith, runShards } from '../sharded.js'
 

@@ -4,8 +4,8 @@ import { expect, test } from 'vitest'
 import { drawValues } from '../../../kernel/draws/index.js'
 import { idsOf } from '../../../models/shared/requests.js'
 import type { CheckOutput } from '../../../runner/check/result.js'
-import { splitCases } from '../../long-cases.js'
-import { tries } from '../../thorough.js'
+import { splitCases } from '../../harness/long-cases.js'
+import { tries } from '../../harness/thorough.js'
 import { quickly } from '../run.js'
 
 const size = (min: number, max: number) => fc.integer({ min, max })

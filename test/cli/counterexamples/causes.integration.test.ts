@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import type { ExplainOutput } from '../../../runner/causes/index.js'
+import type { ExplainOutput } from '../../../runner/explain/index.js'
 import { flowed } from '../../traces/flowed.js'
 import { folder, model, quickly } from '../run.js'
 

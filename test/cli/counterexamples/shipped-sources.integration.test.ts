@@ -1,7 +1,7 @@
 /** Counterexamples of every shipped model can name their code. */
 import { expect, test } from 'vitest'
 import { catalogue } from '../../../properties/catalogue.js'
-import { instrumentedModel } from '../../../runner/causes/instrumented-model.js'
+import { instrumentedModel } from '../../../runner/loading/instrumented-model.js'
 
 test.each(catalogue.map((suite) => [suite.protocol.name, suite] as const))(
   'the source of %s and of its planted bugs is found and instrumented',

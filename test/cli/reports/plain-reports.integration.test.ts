@@ -2,7 +2,7 @@
 import { symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { wordsOf } from '../printed-command.js'
+import { wordsOf } from '../../../real-systems/test/cli/printed-command.js'
 import { folder, quickly } from '../run.js'
 
 const REASON =

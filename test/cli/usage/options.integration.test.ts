@@ -18,8 +18,8 @@ import {
   parseOptions,
   withDefaults,
 } from '../../../runner/options/index.js'
-import { campaignOptionsOf, parseCampaignOptions, sharedOptions } from '../../../runner/sharding/shards/options.js'
-import { jobOptionsOf } from '../../../runner/sharding/spark/options.js'
+import { campaignOptionsOf, parseCampaignOptions, sharedOptions } from '../../../sharding/shards/options.js'
+import { jobOptionsOf } from '../../../sharding/spark/options.js'
 import { quickly, run } from '../run.js'
 
 const at = (path: string): string => join(import.meta.dirname, `../../../${path}`)

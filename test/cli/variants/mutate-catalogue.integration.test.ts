@@ -8,7 +8,7 @@ import { applyMutant, CallRecorder, mutantId } from '../../../explore/analyses/m
 import { catalogue } from '../../../properties/catalogue.js'
 import { withProtocol } from '../../../properties/kinds/origin/index.js'
 import type { MutateOutput } from '../../../runner/mutate/index.js'
-import { tries } from '../../thorough.js'
+import { tries } from '../../harness/thorough.js'
 import { faultline } from '../run.js'
 
 const SMALL = ['idempotent-sink', 'two-phase-commit', 'order-saga']

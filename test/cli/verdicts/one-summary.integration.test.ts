@@ -14,7 +14,7 @@ import { type CheckRun, checkJson, summariseCheck, type TargetOutcome } from '..
 import { skippedOutcome } from '../../../runner/check/skipped.js'
 import { summariseTarget } from '../../../runner/check/target-outcome.js'
 import { allTargets, type Target, type TargetGroup } from '../../../runner/loading/targets.js'
-import { tries } from '../../thorough.js'
+import { tries } from '../../harness/thorough.js'
 
 const SUITES = ['two-phase-commit', 'idempotent-sink', 'order-saga']
 const everyTarget = await allTargets()

@@ -6,8 +6,8 @@ import { expect, test } from 'vitest'
 import { check, exhaust } from '../../../api/index.js'
 import { choose, oneOf, range, variables } from '../../../kernel/machine/index.js'
 import { always, eventually, everyStep, leadsTo, machineSuite, sometimes } from '../../../properties/index.js'
-import { randomSource } from '../../runs.js'
-import { tries } from '../../thorough.js'
+import { tries } from '../../harness/thorough.js'
+import { randomSource } from '../../protocols/runs.js'
 
 const CASES = Number(process.env.SOUNDNESS_CASES ?? tries(6, 200))
 const FIRST_SEED = Number(process.env.SOUNDNESS_SEED ?? 1)

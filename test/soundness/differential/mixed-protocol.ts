@@ -6,7 +6,7 @@
 import { Record } from 'immutable'
 import seedrandom from 'seedrandom'
 import { type AnyProtocol, type Context, type Faults, type Network, vocabulary } from '../../../kernel/index.js'
-import { erased } from '../../protocols.js'
+import { erased } from '../../protocols/minimal.js'
 
 interface Mixed {
   role: 'hub' | 'peer'

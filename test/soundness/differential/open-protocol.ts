@@ -14,7 +14,7 @@ import {
   leadsTo,
   sometimes,
 } from '../../../properties/index.js'
-import { erased } from '../../protocols.js'
+import { erased } from '../../protocols/minimal.js'
 
 type Operation = { f: 'read' | 'spin' | 'stop' | 'wait' } | { f: 'write'; value: number }
 

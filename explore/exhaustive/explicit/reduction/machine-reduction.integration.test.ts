@@ -4,7 +4,7 @@ import { canonicalText, compareJson, type Json } from '../../../../kernel/index.
 import { each, oneOf, subsetOf, variables } from '../../../../kernel/machine/index.js'
 import { always, type MachineSuite, machineSuite, type Property } from '../../../../properties/index.js'
 import { machineSpecs } from '../../../../properties/suites/specs/index.js'
-import { exhaustMachine, type MachineSearchOptions } from '../../../../test/machines.js'
+import { exhaustMachine, type MachineSearchOptions } from '../../../../test/searches/machines.js'
 import { permutations } from '../../../state-space/permutations.js'
 import { symmetricSetsOf } from './field-symmetry.js'
 

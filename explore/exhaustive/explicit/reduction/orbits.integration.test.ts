@@ -14,8 +14,8 @@ import {
   toJson,
 } from '../../../../kernel/index.js'
 import { catalogue } from '../../../../properties/index.js'
-import { decoded, sorted, successorsOf } from '../../../../test/breadth-first.js'
-import { erased, ToyState, toyWords } from '../../../../test/protocols.js'
+import { erased, ToyState, toyWords } from '../../../../test/protocols/minimal.js'
+import { decoded, sorted, successorsOf } from '../../../../test/reference/breadth-first.js'
 import { permutations } from '../../../state-space/permutations.js'
 import { protocolChecker } from '../../model/protocol-instance.js'
 

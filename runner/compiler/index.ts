@@ -1,0 +1,13 @@
+/** Compiles and bundles a user's code as its project would. */
+export type { BuildInputs } from './build-inputs.js'
+export { buildOnce } from './build-once.js'
+export { ProjectBundler } from './bundle-sync.js'
+export { projectPlugin } from './bundler-plugin.js'
+export { forEachChild } from './child-nodes.js'
+export { cachedPerBuild } from './disk-cache.js'
+export { packageTypeOf } from './module-graph.js'
+export { isInNodeModules, readJsonObject } from './paths.js'
+export { resolveLocal } from './resolve.js'
+export { storedBundle } from './stored-bundle.js'
+export { boundNames } from './syntax.js'
+export { findTsconfig } from './tsconfig.js'
