@@ -9,7 +9,7 @@ test('lists the slowest files first, with their share of the time', () => {
     { file: 'slow.test.ts', seconds: 9 },
   ]
   expect(slowestFilesText(times, 2).split('\n')).toEqual([
-    'The 2 slowest of 3 test files took 129 of 130 s:',
+    'The 2 slowest of 3 test files took 129 of 130 CPU s:',
     '   120.3 s  slowest.test.ts',
     '     9.0 s  slow.test.ts',
   ])

@@ -3,7 +3,7 @@ import type { Reporter, TestModule } from 'vitest/node'
 
 export interface FileTime {
   readonly file: string
-  /** Wall time in one worker, which includes loading the file. Workers overlap, so the sum exceeds the time of the run. */
+  /** CPU time, with that of loading the file and of its child processes. */
   readonly seconds: number
 }
 
@@ -13,13 +13,13 @@ export function slowestFilesText(times: readonly FileTime[], limit: number): str
   const slowest = times.toSorted((a, b) => b.seconds - a.seconds).slice(0, limit)
   const [part, whole] = [slowest, times].map((each) => Math.round(totalOf(each)))
   const rows = slowest.map(({ file, seconds }) => `${seconds.toFixed(1).padStart(8)} s  ${file}`)
-  return [`The ${slowest.length} slowest of ${times.length} test files took ${part} of ${whole} s:`, ...rows].join('\n')
+  return [`The ${slowest.length} slowest of ${times.length} test files took ${part} of ${whole} CPU s:`, ...rows].join('\n')
 }
 
-function timeOf(module: TestModule): FileTime {
-  const { collectDuration, duration } = module.diagnostic()
-  return { file: module.relativeModuleId, seconds: (collectDuration + duration) / 1000 }
-}
+const timeOf = (module: TestModule): FileTime => ({
+  file: module.relativeModuleId,
+  seconds: module.meta().cpuSeconds ?? 0,
+})
 
 export const slowestFilesReporter = (limit: number): Reporter => ({
   onTestRunEnd: (modules) => console.log(`\n${slowestFilesText(modules.map(timeOf), limit)}\n`),
