@@ -46,9 +46,9 @@ import { endsWithObligation } from './obligations.js'
 import { findOutsideReads } from './outside-state.js'
 import {
   codeOfMachine,
-  doubtsOfComparedCollections,
-  doubtsOfConstantTests,
-  doubtsOfStatefulWrites,
+  findComparisonsByIdentity,
+  findModuleStateWrites,
+  findTestsThatCannotFail,
   type SourceDoubt,
 } from './source-doubts.js'
 import { findUnstatedFairness, type UnstatedFairness } from './unstated-fairness.js'
@@ -126,7 +126,7 @@ export async function compareDirectRunsAndCopies(
     return copy && { ...copy, properties: copy.properties.filter(({ name }) => own.includes(name)) }
   }
   if (hasOwnCode(protocol, properties)) await comparison.noteModuleState({ ...copies, load }, neighboursOf(model))
-  if (lacksCopy) comparison.noteSourceDoubts(doubtsOfStatefulWrites(protocol, properties))
+  if (lacksCopy) comparison.noteSourceDoubts(findModuleStateWrites(protocol, properties))
   return comparison.report()
 }
 
@@ -159,7 +159,7 @@ function makeDirectRuns(
   // A search makes fewer calls than these runs, and may never notice it.
   if (failure?.error instanceof ImpureCall) comparison.noteImpureCall(failure.error)
   comparison.noteOutsideReads(protocol)
-  comparison.noteSourceDoubts(doubtsOfConstantTests(properties))
+  comparison.noteSourceDoubts(findTestsThatCannotFail(properties))
   // The check itself reports a machine that cannot be set up.
   const system = machine && catchModelError(createSystem)
   if (system !== undefined && !(system instanceof ModelError)) comparison.noteMachine(system)
@@ -238,7 +238,7 @@ class Comparison {
 
   noteMachine(system: MachineSystem): void {
     if (system.translation !== undefined) checkComparedLabels(system, codeOfMachine(system, this.properties))
-    this.noteSourceDoubts(doubtsOfComparedCollections(system, this.properties))
+    this.noteSourceDoubts(findComparisonsByIdentity(system, this.properties))
     const gap = unknownVerdict('undecided', NO_OWN_PROPERTY)
     this.#fallbackDoubts.push({ properties: this.properties.filter(standsInForProperties), gap })
     this.#unstatedFairness = findUnstatedFairness(system, this.properties)

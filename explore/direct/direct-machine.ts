@@ -1,4 +1,8 @@
-/** Direct runs of a plain machine. */
+/**
+ * Direct runs of a plain machine: random runs that call its actions without caches, on the very values that earlier actions returned.
+ * Each call is compared with what searches compute from the stored, normalised form of the same state. A difference is a *divergence*,
+ * and shows that a search would not see the machine as it is written.
+ */
 import { NARROW_OUTCOMES_MAX, TooManyOutcomes, wideWorkOf, workOfDraw } from '../../kernel/base/index.js'
 import { isLiveness, isStepProperty } from '../../kernel/base/property-kinds/index.js'
 import type { MachineState, MachineSystem } from '../../kernel/machine/index.js'
@@ -25,17 +29,18 @@ import {
 import { evaluateStep, type ViewedState, type ViewedStep } from './evaluations.js'
 import { describeAction, MachineCalls } from './machine-calls.js'
 
+/** Evaluates one property in a state, both directly and as searches do. `step` is `undefined` if no action led there. */
 type Evaluator = (step: ViewedStep | undefined, after: ViewedState) => AnswerPair[]
 
-/** The successors of a direct call, and whether searches have the same. */
+/** Calls one action directly. Returns the successors, and whether searches compute the same ones. */
 type Comparer = (from: MachineState) => { readonly successors: MachineState[]; readonly agrees: boolean }
 
-/** A wide action is drawn this often before it counts as disabled. */
+/** An action with too many outcomes to list gets this many random draws to find an enabled one. After that, it counts as disabled. */
 const DRAWS_MAX = 8
-/** Each combination of choices takes two calls, so with more than this many, only a drawn one is compared. */
+/** Comparing a combination of choices takes two calls. If an action has more combinations than this, only a random one is compared. */
 const COMPARED_COMBINATIONS_MAX = 4
 
-interface Move {
+interface AttemptedStep {
   /** Absent if no action changes the state. */
   readonly taken?: { readonly action: number; readonly state: MachineState }
   readonly divergence: DivergentCall | undefined
@@ -43,11 +48,12 @@ interface Move {
 
 export class DirectMachine implements DirectModel {
   readonly calls: MachineCalls
+  /** Calls the actions without caches, and keeps values as they were returned. */
   readonly #raw: RawMachine
   readonly #evaluators = new Map<AnyProperty, Evaluator>()
-  /** Of the current step. */
+  /** The extra work of the current step for actions with many outcomes, which the budget of direct runs must pay for. */
   #wideWork = 0
-  #draws = 0
+  #nextSeed = 0
 
   constructor(private readonly system: MachineSystem) {
     // The guards must see `init` before it is called without them.
@@ -57,34 +63,35 @@ export class DirectMachine implements DirectModel {
   }
 
   *run(random: RandomSource, depth: number): Iterable<DirectStep> {
-    const choose = (count: number): number => random.nextInt(0, count - 1)
+    const randomIndex = (count: number): number => random.nextInt(0, count - 1)
     this.#wideWork = 0
-    let state = this.#raw.initial(choose)
-    let after = this.#viewed(state)
+    let state = this.#raw.initial(randomIndex)
+    let after = this.#withViews(state)
     if (!this.system.isWithin(after.stored)) return
-    yield this.#stepTo(after, undefined, undefined)
+    yield this.#directStepTo(after, undefined, undefined)
     for (let length = 0; length < depth; length++) {
       this.#wideWork = 0
-      const { taken, divergence } = this.#move(state, choose)
+      const { taken, divergence } = this.#takeRandomAction(state, randomIndex)
       if (taken === undefined) {
-        yield { ...this.#stepTo(after, undefined, divergence), isFinal: () => true }
+        yield { ...this.#directStepTo(after, undefined, divergence), isFinal: () => true }
         return
       }
       const { action, parameters } = this.system.actions[taken.action]!
       const step = { before: after, key: taken.action, event: () => ({ type: 'action', action, parameters }) }
       state = taken.state
-      after = this.#viewed(state)
-      yield this.#stepTo(after, step, divergence)
+      after = this.#withViews(state)
+      yield this.#directStepTo(after, step, divergence)
     }
   }
 
-  #stepTo(after: ViewedState, step: ViewedStep | undefined, divergence: DivergentCall | undefined): DirectStep {
+  #directStepTo(after: ViewedState, step: ViewedStep | undefined, divergence: DivergentCall | undefined): DirectStep {
     const evaluate = (property: AnyProperty): AnswerPair[] =>
       this.#evaluators.getOrInsertComputed(property, () => this.#evaluatorOf(property))(step, after)
     return { divergence, wideWork: this.#wideWork, evaluate, isFinal: () => false }
   }
 
-  #viewed(state: MachineState): ViewedState {
+  /** Pairs the stored form of a state with the views that properties get of it. */
+  #withViews(state: MachineState): ViewedState {
     const raw = this.#raw
     const views = new Map<ValueForm, object>()
     const view = (form: ValueForm): object =>
@@ -92,57 +99,61 @@ export class DirectMachine implements DirectModel {
     return { stored: raw.intern(state), view }
   }
 
-  /** Tries the actions in a random order, so that one which only searches disable is called as well. */
-  #move(state: MachineState, choose: (count: number) => number): Move {
+  /**
+   * Takes a random action that changes the state. It tries all actions, and not just those that searches find enabled, because an
+   * action that only searches find disabled is a divergence too.
+   */
+  #takeRandomAction(state: MachineState, randomIndex: (count: number) => number): AttemptedStep {
     const untried = [...this.system.actions.keys()]
     const stored = this.#raw.intern(state)
     let divergence: DivergentCall | undefined
     while (untried.length > 0) {
-      const action = untried.splice(choose(untried.length), 1)[0]!
-      const result = this.#call(action, state, stored)
+      const action = untried.splice(randomIndex(untried.length), 1)[0]!
+      const result = this.#callDirectly(action, state, stored)
       divergence ??= result.divergence
       const changed = result.successors.filter((next) => this.#raw.intern(next).some((word, i) => word !== stored[i]))
-      if (changed.length > 0) return { taken: { action, state: changed[choose(changed.length)]! }, divergence }
+      if (changed.length > 0) return { taken: { action, state: changed[randomIndex(changed.length)]! }, divergence }
     }
     return { divergence }
   }
 
-  #call(
+  /** Calls an action directly. An exception is a divergence too, since the same call has just returned for the searches. */
+  #callDirectly(
     action: number,
     state: MachineState,
     stored: MachineState,
   ): { successors: MachineState[]; divergence?: DivergentCall } {
     const [system, raw] = [this.system, this.#raw]
     const compare = this.#comparerOf(action, stored)
-    const diverge = (): DivergentCall => {
+    const describeDivergence = (): DivergentCall => {
       const agrees = (form: ValueForm): boolean => compare(raw.withValues(state, form)).agrees
       return { ...describeAction(system, action), agrees }
     }
     try {
       const { successors, agrees } = compare(state)
-      return agrees ? { successors } : { successors, divergence: diverge() }
+      return agrees ? { successors } : { successors, divergence: describeDivergence() }
     } catch (error) {
-      throw new DirectFailure(diverge(), error)
+      throw new DirectFailure(describeDivergence(), error)
     }
   }
 
-  /** Compares all outcomes of an action that has few, and otherwise a drawn one. */
+  /** Prepares the comparison of an action in this state: of all its outcomes if it has few, and otherwise of a random one. */
   #comparerOf(action: number, stored: MachineState): Comparer {
     const { system } = this
-    const seed = this.#draws++
+    const seed = this.#nextSeed++
     const pick = randomPicker(seed)
     let draw = system.draw(action, stored, pick)
     this.calls.add(action, stored, seed, draw)
     if (draw !== undefined) this.#wideWork += workOfDraw(draw.width)
     const isWide = draw !== undefined && draw.width > NARROW_OUTCOMES_MAX
-    const whole = isWide ? undefined : this.#compareAll(action, stored, COMPARED_COMBINATIONS_MAX)
-    if (whole !== undefined) return whole
+    const ofAll = isWide ? undefined : this.#comparerOfAllOutcomes(action, stored, COMPARED_COMBINATIONS_MAX)
+    if (ofAll !== undefined) return ofAll
     for (let draws = 1; draws < DRAWS_MAX && draw!.next === undefined; draws++) draw = system.draw(action, stored, pick)
-    return this.#compareOne(action, stored, draw!)
+    return this.#comparerOfOneOutcome(action, stored, draw!)
   }
 
-  /** Returns `undefined` if the action has more combinations than `max`. */
-  #compareAll(action: number, stored: MachineState, max?: number): Comparer | undefined {
+  /** Prepares the comparison of all outcomes. Returns `undefined` if the action has more combinations of choices than `max`. */
+  #comparerOfAllOutcomes(action: number, stored: MachineState, max?: number): Comparer | undefined {
     const raw = this.#raw
     const memoised = new Set<string>()
     try {
@@ -153,26 +164,27 @@ export class DirectMachine implements DirectModel {
     }
     this.#wideWork += wideWorkOf(memoised.size)
     return (from) => {
-      const successors = this.#within(raw.successorsBy(action, from, this.system.results.combinationsMax))
+      const successors = this.#withinConstraint(raw.successorsBy(action, from, this.system.results.combinationsMax))
       // Searches explore every alternative, so their order does not matter.
       const direct = new Set(successors.map((next) => raw.intern(next).join()))
       return { successors, agrees: direct.size === memoised.size && [...direct].every((next) => memoised.has(next)) }
     }
   }
 
-  #compareOne(action: number, stored: MachineState, { next, picks }: DrawnOutcome): Comparer {
+  /** Prepares the comparison of one outcome, by making the same choices in the direct call. */
+  #comparerOfOneOutcome(action: number, stored: MachineState, { next, picks }: DrawnOutcome): Comparer {
     const raw = this.#raw
     const choices = picks.map(storedChoiceOf)
     return (from) => {
-      const successors = this.#within(raw.drawnSuccessorsBy(action, from, valuePicker(choices, false)))
+      const successors = this.#withinConstraint(raw.drawnSuccessorsBy(action, from, valuePicker(choices, false)))
       if (successors.map((each) => raw.intern(each)).join(';') === (next?.join() ?? ''))
         return { successors, agrees: true }
-      // The same outcomes may come in another order, as in a list that is made from a set.
-      return this.#compareAll(action, stored)?.(from) ?? { successors, agrees: false }
+      // The options of a choice may come in another order, as in a list that is made from a set. So only all outcomes can decide.
+      return this.#comparerOfAllOutcomes(action, stored)?.(from) ?? { successors, agrees: false }
     }
   }
 
-  #within(successors: readonly MachineState[]): MachineState[] {
+  #withinConstraint(successors: readonly MachineState[]): MachineState[] {
     return successors.filter((next) => this.system.isWithin(this.#raw.intern(next)))
   }
 

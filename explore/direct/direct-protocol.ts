@@ -1,6 +1,9 @@
 /**
- * Direct runs of a protocol. The kernel schedules them and applies their effects, so the state vector is always the normal form
- * of the direct state, even after a handler has diverged.
+ * Direct runs of a protocol: random runs that call its handlers and observers without caches, on the very values that earlier calls
+ * returned. Each call is compared with the memoised result that searches use, and a difference is a *divergence*.
+ *
+ * A run keeps each state in two forms (`ClusterValues`): as the user's code returned it, and as the kernel stores it. The kernel chooses
+ * the events and applies the effects of the direct calls, so both forms describe the same state, even after a divergence.
  */
 import { wideWorkOf } from '../../kernel/base/index.js'
 import { classifyProperty } from '../../kernel/base/property-kinds/index.js'
@@ -50,7 +53,8 @@ import { ProtocolCalls } from './protocol-calls.js'
 
 type PredicateProperty = Extract<AnyProperty, { readonly holds: unknown }>
 
-interface Arrival {
+/** The state after a step, and the first call of that step whose result differed from the memoised one. */
+interface StepResult {
   readonly values: ClusterValues
   readonly divergence?: DivergentCall | undefined
 }
@@ -61,13 +65,13 @@ interface ClusterStep extends ViewedStep {
 
 export class DirectProtocol implements DirectModel {
   readonly calls: ProtocolCalls
-  /** It must serve no search, because it gains reactions that searches cannot reach. */
+  /** No search may share this system, because direct calls add reactions to its tables that searches cannot reach. */
   private readonly system: System
   readonly #judge: Judge
   readonly #observers: readonly { readonly init: Handler; readonly observe: Handler }[]
-  /** Each trigger and goal of a liveness property, as a property of its own. */
-  readonly #conditions = new Map<AnyProperty, readonly PredicateProperty[]>()
-  readonly #finalStates = new Map<string, boolean>()
+  /** For each liveness property, its predicates (`holds`, and the `from` of a `leadsTo`), each wrapped as a property of states. */
+  readonly #livenessPredicates = new Map<AnyProperty, readonly PredicateProperty[]>()
+  readonly #isFinalByState = new Map<string, boolean>()
 
   constructor(protocol: AnyProtocol, options: SystemOptions) {
     const system = new System(protocol, options)
@@ -81,12 +85,12 @@ export class DirectProtocol implements DirectModel {
     const { system } = this
     const run = new Run(system)
     const policy = schedulerDefault.begin(system, random, depth)
-    let arrival: Arrival = { values: this.#start() }
+    let reached: StepResult = { values: this.#initialValues() }
     let step: ClusterStep | undefined
     let hasDiverged = false
     let wideWork = 0
     for (;;) {
-      const { values, divergence } = arrival
+      const { values, divergence } = reached
       hasDiverged ||= divergence !== undefined
       yield {
         divergence,
@@ -101,21 +105,23 @@ export class DirectProtocol implements DirectModel {
       step = this.#stepOf(values, event)
       try {
         wideWork = wideWorkOf(system.alternativeCount(run.last, event))
-        arrival = this.#take(run, values, event, random)
+        reached = this.#takeEvent(run, values, event, random)
       } catch (error) {
         throw hasDiverged ? error : run.blame(error, { event, alternative: 0 })
       }
     }
   }
 
+  /** Whether the run may end here: the state is quiescent, and stays so however much time passes. */
   #isFinal({ stored }: ClusterValues): boolean {
     const { system } = this
     return (
       isQuiescent(system, stored) &&
-      this.#finalStates.getOrInsertComputed(stored.join(), () => ticksUntilWork(system, stored, []) === undefined)
+      this.#isFinalByState.getOrInsertComputed(stored.join(), () => ticksUntilWork(system, stored, []) === undefined)
     )
   }
 
+  /** Whether the predicate becomes true at some later tick if nothing but the time changes. */
   #holdsLater({ holds }: PredicateProperty, values: ClusterValues): boolean {
     if (this.system.cluster.clock === null) return false
     const view = values.view(AS_RETURNED)
@@ -128,7 +134,8 @@ export class DirectProtocol implements DirectModel {
     )
   }
 
-  #start(): ClusterValues {
+  /** Calls the `init` of each observer and node directly. */
+  #initialValues(): ClusterValues {
     const { cluster, initial, at } = this.system
     cluster.clock?.reader.show(0)
     const observers = this.#observers.map(({ init }, index) => {
@@ -151,11 +158,13 @@ export class DirectProtocol implements DirectModel {
     return { before, key, event: eventIn }
   }
 
-  #take(run: Run, before: ClusterValues, event: number, random: RandomSource): Arrival {
+  /** Takes the event with a direct call of its handler, and compares the result with the memoised one. */
+  #takeEvent(run: Run, before: ClusterValues, event: number, random: RandomSource): StepResult {
     const { system } = this
     const { reactions, locals, cluster } = system
     const alternative = random.nextInt(0, system.alternativeCount(run.last, event) - 1)
     const first = system.alternatives(run.last, event)
+    // An event such as the loss of a message runs no handler.
     if (first < 0) {
       run.take({ event, alternative })
       return { values: before.with({}, run.last) }
@@ -163,36 +172,41 @@ export class DirectProtocol implements DirectModel {
     const memoised = reactions.reaction(first + alternative)
     const node = locals.nodeOf(memoised.before)
     this.calls.add(first + alternative, before.stored[system.at.observers]!, system.nowAt(before.stored, node))
-    const react = (form: ValueForm) => {
+    const callHandler = (form: ValueForm) => {
       cluster.clock?.reader.show(system.nowAt(before.stored, node))
-      return reactions.repeat(memoised, { state: before.node(node, form), ...receivedIn(before, memoised, form) })
+      return reactions.repeat(memoised, { state: before.node(node, form), ...receivedMessage(before, memoised, form) })
     }
-    // Searches explore every alternative, so it does not matter which of them the direct result is.
-    const findMemoised = ({ id }: { readonly id: number }): number | undefined => {
-      const outcome = outcomeOf(reactions.reaction(id))
+    // Searches explore every option of a `choose`, so the direct result agrees with them if it equals any of those.
+    const findEqualMemoised = ({ id }: { readonly id: number }): number | undefined => {
+      const outcome = comparedPartsOf(reactions.reaction(id))
       const candidates = [first + alternative, ...reactions.idsFrom(first)]
-      return candidates.find((other) => isSame(outcome, outcomeOf(reactions.reaction(other))))
+      return candidates.find((other) => isSame(outcome, comparedPartsOf(reactions.reaction(other))))
     }
-    const diverge = (): DivergentCall =>
-      this.#divergence(
+    const describeDivergence = (): DivergentCall =>
+      this.#divergentCall(
         `${cluster.nodes[node]!.role}.${entryOf(reactions, memoised.stimulus)}`,
-        (form) => findMemoised(react(form)) !== undefined,
+        (form) => findEqualMemoised(callHandler(form)) !== undefined,
       )
-    let direct: ReturnType<typeof react>
+    let direct: ReturnType<typeof callHandler>
     try {
-      direct = react(AS_RETURNED)
+      direct = callHandler(AS_RETURNED)
     } catch (error) {
-      throw new DirectFailure(diverge(), error)
+      throw new DirectFailure(describeDivergence(), error)
     }
-    const twin = findMemoised(direct)
-    const divergence = twin === undefined ? diverge() : undefined
-    // An alternative is the distance of a reaction from the event's first one.
-    run.take({ event, alternative: (twin ?? direct.id) - first })
-    const observed = this.#observe(before, before.withTransition(node, direct.transition).with({}, run.last), direct.id)
+    const equalReaction = findEqualMemoised(direct)
+    const divergence = equalReaction === undefined ? describeDivergence() : undefined
+    // A run selects a reaction by its offset from the event's first one. After a divergence, that is the new, direct reaction.
+    run.take({ event, alternative: (equalReaction ?? direct.id) - first })
+    const observed = this.#callObservers(
+      before,
+      before.withTransition(node, direct.transition).with({}, run.last),
+      direct.id,
+    )
     return { values: observed.values, divergence: divergence ?? observed.divergence }
   }
 
-  #observe(before: ClusterValues, after: ClusterValues, id: number): Arrival {
+  /** Calls each observer directly on the reaction with this id, and compares its result with the memoised one. */
+  #callObservers(before: ClusterValues, after: ClusterValues, id: number): StepResult {
     const { reactions, locals, observers, at } = this.system
     const reaction = reactions.reaction(id)
     const node = locals.nodeOf(reaction.before)
@@ -200,7 +214,7 @@ export class DirectProtocol implements DirectModel {
       const stored = observers.observationOf(id) as { readonly event: object; readonly sent: readonly object[] }
       return {
         ...stored,
-        event: { ...stored.event, ...receivedIn(before, reaction, form) },
+        event: { ...stored.event, ...receivedMessage(before, reaction, form) },
         before: before.node(node, form),
         after: after.node(node, form),
         sent: stored.sent.map((entry, i) => ({ ...entry, message: after.message(reaction.sends[i]!, form) })),
@@ -212,24 +226,25 @@ export class DirectProtocol implements DirectModel {
         observe(before.observer(index, form) as never, observationIn(form) as never)
       const stored = observers.valueOf(after.stored[at.observers]!, index)
       if (isStoppedObserver(stored)) return stored
-      const diverge = (): DivergentCall =>
-        this.#divergence(`observers.${observers.names[index]}`, (form) => isSame(call(form), stored))
+      const describeDivergence = (): DivergentCall =>
+        this.#divergentCall(`observers.${observers.names[index]}`, (form) => isSame(call(form), stored))
       try {
         const value = call(AS_RETURNED)
-        if (!isSame(value, stored)) divergence ??= diverge()
+        if (!isSame(value, stored)) divergence ??= describeDivergence()
         return value
       } catch (error) {
-        throw new DirectFailure(diverge(), error)
+        throw new DirectFailure(describeDivergence(), error)
       }
     })
     return { values: after.with({ observers: returned }), divergence }
   }
 
-  #divergence(name: string, agrees: Agreement): DivergentCall {
+  #divergentCall(name: string, agrees: Agreement): DivergentCall {
     const { protocol } = this.system.cluster
     return { name, agrees, location: locateHandler(protocol, `${protocol.name}: ${name}`) }
   }
 
+  /** Returns both answers, memoised and direct, for each predicate of the property that applies to this step. */
   #evaluate(
     given: AnyProperty,
     step: ClusterStep | undefined,
@@ -248,7 +263,7 @@ export class DirectProtocol implements DirectModel {
       case 'quiescent-states':
         return judge.isQuiescent(after.stored, property) ? [inState(property)] : []
       case 'behaviours':
-        return this.#conditions
+        return this.#livenessPredicates
           .getOrInsertComputed(given, () => {
             const { config, ids } = viewOf(this.system, this.system.initial)
             return instancesOf(property, { config, ids }).flatMap((each) =>
@@ -257,7 +272,7 @@ export class DirectProtocol implements DirectModel {
           })
           .map((each) => ({ ...inState(each), holdsLater: () => this.#holdsLater(each, after) }))
       case 'histories': {
-        // A history is JSON, so it has only one form, and differs only after a divergence.
+        // A history is JSON, so both answers are always equal. But after a divergence, it may be a history that no search sees.
         if (!hasDiverged) return []
         const memoised = judge.verdict(property.checker, after.stored).verdict !== 'invalid'
         return [{ memoised, direct: () => memoised }]
@@ -271,6 +286,7 @@ export class DirectProtocol implements DirectModel {
   }
 }
 
+/** Evaluates a rule about one node for each node whose state the step has changed. */
 function evaluateNodeStep(
   judge: NodeStepJudge,
   { before, key, event }: ClusterStep,
@@ -288,11 +304,16 @@ function evaluateNodeStep(
     }))
 }
 
-const receivedIn = (values: ClusterValues, { stimulus }: Reaction, form: ValueForm): { readonly message?: object } =>
+/** The message that the reaction received, in the given form. The result is empty for any other event. */
+const receivedMessage = (
+  values: ClusterValues,
+  { stimulus }: Reaction,
+  form: ValueForm,
+): { readonly message?: object } =>
   stimulusKind(stimulus) === STIMULUS.receive ? { message: values.received(stimulusOperand(stimulus), form) } : {}
 
-/** The responses of one step go to different clients, so their order does not matter. */
-const outcomeOf = ({ after, sends, completions, alternatives }: Reaction): object => ({
+/** The parts of a reaction that two calls must agree on. The responses of a step go to different clients, so their order is ignored. */
+const comparedPartsOf = ({ after, sends, completions, alternatives }: Reaction): object => ({
   after,
   sends,
   alternatives,

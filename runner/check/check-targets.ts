@@ -66,8 +66,8 @@ export async function checkTargets(
   const goBeyond = async (turn: StageTurn, suites?: readonly Suite[]): Promise<void> => {
     const outcomes = targets.flatMap(({ result }) => result?.outcome ?? [])
     await beyond.take(turn, outcomes, suites)
-    for (const { lead, findings } of beyond.searches)
-      if (findings.failure !== undefined) skipEnded(session, { ...findings.failure, target: lead }, targets)
+    for (const { firstConfig, findings } of beyond.searches)
+      if (findings.failure !== undefined) skipEnded(session, { ...findings.failure, target: firstConfig }, targets)
   }
   /** Returns the suites whose search has found nothing, and has ended in this way. */
   const searchFirst = async (suites: readonly Suite[], end: 'paused' | 'spent'): Promise<Suite[]> => {

@@ -1,9 +1,10 @@
 /**
- * Finds the code that some work reached, by repeating each of its distinct handler calls once in an instrumented copy.
- * The result depends only on the work, and not on what earlier work left in the caches.
+ * Records which code of a protocol a job has reached, for the line `Never ran` of a report. Searches run the model as it is written and
+ * cache its results, so they cannot tell. This file therefore repeats each distinct handler call once in an instrumented copy, in which
+ * each *site*, a function or a branch, announces that it runs. The result does not depend on what earlier jobs left in the caches.
  *
- * A call counts if its step was judged. One that merely probes whether a run can finish, perhaps far beyond the bound on
- * timeouts, does not: no safety property sees its result. A call that does nothing always counts, since such steps are withheld.
+ * A call counts only if properties judged its step. So a call that merely probes whether a run can finish, perhaps far beyond the bound
+ * on timeouts, does not count. A call that changes nothing always counts, because the kernel may leave it out of the enabled steps.
  */
 import { is } from 'immutable'
 import { type AnyProtocol, Choice, protocolName, type System, Transition } from '../../../kernel/index.js'
@@ -16,44 +17,50 @@ import type { CodeRecorder, ProbeListener, Probes } from './probes.js'
 
 type Reactions = System['reactions']
 
-/** The sites of a call, in order of their first execution. Calls that start alike share a prefix. */
-interface Path {
+/** The sites that a call ran, in the order of their first execution. It is a node of a trie, so calls that start alike share a prefix. */
+interface SitePath {
   readonly site: number
-  readonly parent: Path | undefined
-  readonly children: Map<number, Path>
-  /** The last period in which it was collected. */
-  period: number
+  readonly parent: SitePath | undefined
+  readonly children: Map<number, SitePath>
+  /** The last recording, from `start` to `stop`, to which this path has been added. */
+  lastRecording: number
 }
 
-interface Calls {
-  /** By reaction id; null if no handler runs. */
-  readonly paths: (Path | null | undefined)[]
+/** The calls of one system that have been repeated in the copy. */
+interface RepeatedCalls {
+  /** By the id of a call's first reaction. It is null if the event runs no handler, and `undefined` until the call is repeated. */
+  readonly paths: (SitePath | null | undefined)[]
+  /** For each node, the context that the copy's handlers get. */
   readonly contexts: readonly object[]
-  readonly inits: readonly Path[]
+  /** For each node, the path of its `init`. */
+  readonly inits: readonly SitePath[]
 }
 
 const doesNothing = ({ before, after, sends, completions }: Reaction): boolean =>
   before === after && sends.length + completions.length === 0
 
 export class ReachedCode implements CodeRecorder, StepListener {
-  readonly #root: Path = { site: -1, parent: undefined, children: new Map(), period: 0 }
-  readonly #calls = new WeakMap<Reactions, Calls | null>()
-  /** For each site, the last call that reached it. */
-  readonly #lastCalls: Int32Array
-  #reached = new Set<number>()
-  #last: readonly [Reactions, Calls | null] | undefined
-  #path = this.#root
-  #period = 1
-  #call = 0
+  readonly #root: SitePath = { site: -1, parent: undefined, children: new Map(), lastRecording: 0 }
+  /** Null for a system of another protocol, such as the base of a variant, whose calls do not count. */
+  readonly #callsBySystem = new WeakMap<Reactions, RepeatedCalls | null>()
+  /** For each site, the number of the last call that reached it. A site in a loop thus enters a path only once. */
+  readonly #lastCallBySite: Int32Array
+  #reachedSites = new Set<number>()
+  /** The entry of `#callsBySystem` that was used last. */
+  #currentSystem: readonly [Reactions, RepeatedCalls | null] | undefined
+  #currentPath = this.#root
+  #recording = 1
+  #callNumber = 0
+  /** The time that the repeated call reads as `context.now`. */
   #now = 0
-  /** False once the copy has behaved differently, as it may if the model compares objects by identity. */
+  /** False once the copy has behaved unlike the original, as it may if the model compares objects by identity. No result is given then. */
   #isFaithful = true
 
   constructor(
     readonly protocol: AnyProtocol,
     readonly probes: Probes,
   ) {
-    this.#lastCalls = new Int32Array(probes.sites.length)
+    this.#lastCallBySite = new Int32Array(probes.sites.length)
   }
 
   start(): void {
@@ -62,30 +69,30 @@ export class ReachedCode implements CodeRecorder, StepListener {
   }
 
   onStep({ reactions }: System, id: number): void {
-    if (id >= 0) this.#count(reactions, id - reactions.reaction(id).alternative)
+    if (id >= 0) this.#recordCall(reactions, id - reactions.reaction(id).alternative)
   }
 
   onSearch(system: System, taken: readonly number[]): void {
-    this.#count(system.reactions)
+    this.#recordCall(system.reactions)
     for (const id of taken) this.onStep(system, id)
   }
 
   readonly #onLookup: LookupListener = (reactions, first) => {
-    if (reactions.countFrom(first) === 1 && doesNothing(reactions.reaction(first))) this.#count(reactions, first)
+    if (reactions.countFrom(first) === 1 && doesNothing(reactions.reaction(first))) this.#recordCall(reactions, first)
   }
 
-  /** Counts the `init` handlers, and the call whose reactions begin at `first`. */
-  #count(reactions: Reactions, first?: number): void {
+  /** Marks the code of the system's `init` handlers as reached, and that of the call whose first reaction has the id `first`. */
+  #recordCall(reactions: Reactions, first?: number): void {
     if (!this.#isFaithful) return
     try {
-      if (this.#last?.[0] !== reactions) this.#switchTo(reactions)
-      const calls = this.#last![1]
+      if (this.#currentSystem?.[0] !== reactions) this.#switchTo(reactions)
+      const calls = this.#currentSystem![1]
       if (calls === null || first === undefined) return
       if (calls.paths[first] === undefined) {
         this.#now = reactions.timed.readingOf(first)
         calls.paths[first] = this.#repeat(reactions, reactions.reaction(first), calls)
       }
-      this.#collect(calls.paths[first]!)
+      this.#markReached(calls.paths[first]!)
     } catch {
       this.#isFaithful = false
     }
@@ -94,28 +101,31 @@ export class ReachedCode implements CodeRecorder, StepListener {
   stop(): number[] | null {
     lookups.listener = undefined
     stepListeners.delete(this)
-    const reached = [...this.#reached].sort((a, b) => a - b)
-    this.#reached = new Set()
-    this.#last = undefined
-    this.#period++
+    const reached = [...this.#reachedSites].sort((a, b) => a - b)
+    this.#reachedSites = new Set()
+    this.#currentSystem = undefined
+    this.#recording++
     return this.#isFaithful ? reached : null
   }
 
-  #collect(end: Path | null): void {
-    for (let path = end; path?.parent !== undefined && path.period !== this.#period; path = path.parent) {
-      path.period = this.#period
-      this.#reached.add(path.site)
+  /** Stops at a prefix that this recording has already marked, so each path is walked only once. */
+  #markReached(end: SitePath | null): void {
+    for (let path = end; path?.parent !== undefined && path.lastRecording !== this.#recording; path = path.parent) {
+      path.lastRecording = this.#recording
+      this.#reachedSites.add(path.site)
     }
   }
 
   #switchTo(reactions: Reactions): void {
-    const isOwn = protocolName(reactions.cluster.protocol) === protocolName(this.protocol)
-    if (!this.#calls.has(reactions)) this.#calls.set(reactions, isOwn ? this.#begin(reactions) : null)
-    this.#last = [reactions, this.#calls.get(reactions)!]
-    for (const path of this.#last[1]?.inits ?? []) this.#collect(path)
+    const isSameProtocol = protocolName(reactions.cluster.protocol) === protocolName(this.protocol)
+    if (!this.#callsBySystem.has(reactions))
+      this.#callsBySystem.set(reactions, isSameProtocol ? this.#setUpCopy(reactions) : null)
+    this.#currentSystem = [reactions, this.#callsBySystem.get(reactions)!]
+    for (const path of this.#currentSystem[1]?.inits ?? []) this.#markReached(path)
   }
 
-  #begin({ cluster: { nodes } }: Reactions): Calls {
+  /** Builds the contexts for the copy's handlers, and repeats the `init` of each node. */
+  #setUpCopy({ cluster: { nodes } }: Reactions): RepeatedCalls {
     const { roles, rules = {} } = this.protocol.definition
     // The original context would lead to the original rules, and would record a read of the clock.
     const contexts = nodes.map(({ context }) =>
@@ -127,36 +137,37 @@ export class ReachedCode implements CodeRecorder, StepListener {
     )
     this.#now = 0
     const inits = nodes.map(({ role }, i) => {
-      this.#trace(() => roles[role]!.definition.init(contexts[i] as never))
-      return this.#path
+      this.#callWithProbes(() => roles[role]!.definition.init(contexts[i] as never))
+      return this.#currentPath
     })
     return { paths: [], contexts, inits }
   }
 
-  #repeat(reactions: Reactions, reaction: Reaction, { contexts }: Calls): Path | null {
+  /** Repeats the call behind a reaction in the copy, and checks that it gives the same state and as many messages. */
+  #repeat(reactions: Reactions, reaction: Reaction, { contexts }: RepeatedCalls): SitePath | null {
     const { cluster, locals, messages } = reactions
     const tables = { cluster, locals, messages, reactions }
     if (handlerOf(tables, reaction) === undefined) return null
     const node = locals.nodeOf(reaction.before)
     const { definition } = this.protocol.definition.roles[cluster.nodes[node]!.role]!
-    const result = this.#trace(() => callHandlerOf(tables, reaction, definition, contexts[node]!))
-    const widened = definition.addFields?.(result, locals.stateOf(reaction.before)) ?? result
-    const first: unknown = widened instanceof Choice ? widened.options[0]?.[1] : widened
+    const result = this.#callWithProbes(() => callHandlerOf(tables, reaction, definition, contexts[node]!))
+    const withAddedFields = definition.addFields?.(result, locals.stateOf(reaction.before)) ?? result
+    const first: unknown = withAddedFields instanceof Choice ? withAddedFields.options[0]?.[1] : withAddedFields
     this.#isFaithful &&=
       first instanceof Transition &&
       first.effects.filter(({ effect }) => effect === 'send').length === reaction.sends.length &&
       is(first.state, locals.stateOf(reaction.after))
-    return this.#path
+    return this.#currentPath
   }
 
   readonly #listener: ProbeListener = {
     reach: (_, site) => {
-      if (this.#lastCalls[site] === this.#call) return
-      this.#lastCalls[site] = this.#call
-      const parent = this.#path
+      if (this.#lastCallBySite[site] === this.#callNumber) return
+      this.#lastCallBySite[site] = this.#callNumber
+      const parent = this.#currentPath
       const known = parent.children.get(site)
-      this.#path = known ?? { site, parent, children: new Map(), period: 0 }
-      if (known === undefined) parent.children.set(site, this.#path)
+      this.#currentPath = known ?? { site, parent, children: new Map(), lastRecording: 0 }
+      if (known === undefined) parent.children.set(site, this.#currentPath)
     },
     compareIdentity: () => {
       this.#isFaithful = false
@@ -164,10 +175,10 @@ export class ReachedCode implements CodeRecorder, StepListener {
     pass: (_, value) => value,
   }
 
-  /** Leaves the path of the call in `#path`. */
-  #trace(call: () => unknown): unknown {
-    this.#call++
-    this.#path = this.#root
+  /** Makes a call in the copy, and returns its result. Afterwards, `#currentPath` has the sites that it ran. */
+  #callWithProbes(call: () => unknown): unknown {
+    this.#callNumber++
+    this.#currentPath = this.#root
     return this.probes.during(this.#listener, call)
   }
 }

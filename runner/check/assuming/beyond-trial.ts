@@ -88,9 +88,9 @@ async function repeatSearch(
   const { suite, raised } = failure.target
   const assuming = (target: Target): Target => targetAssuming(target, statements)
   const run = async (search: FurtherSearch, named: readonly TargetOutcome[]): Promise<TargetOutcome | undefined> => {
-    if (!failure.properties.some(({ lemma }) => lemma)) search.findings.dropLemmas()
+    if (!failure.properties.some(({ lemma }) => lemma)) search.findings.stopCheckingLemmas()
     await search.take('second round', named)
-    return search.findings.result
+    return search.findings.reported
   }
   if (raised === undefined) {
     const configs = plan.suites.find(([first]) => first!.suite === suite)!

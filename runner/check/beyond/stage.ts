@@ -43,7 +43,7 @@ export class BeyondScope {
     const worlds = plan?.suites.map((configs) => new WorldSearch(configs, plan, context)) ?? []
     const bounds = configurationsBySuite(raisable).map((configs) => new BoundsSearch(configs, plan!, context))
     this.searches = [...worlds, ...bounds]
-    this.pausing = sampling.goal.stopsAt === 'limits' ? [] : worlds.map(({ lead }) => lead.suite)
+    this.pausing = sampling.goal.stopsAt === 'limits' ? [] : worlds.map(({ firstConfig }) => firstConfig.suite)
     this.#goal = sampling.goal
     this.#context = context
     this.#plan = plan
@@ -56,18 +56,20 @@ export class BeyondScope {
    */
   async take(turn: StageTurn, named: readonly TargetOutcome[], suites?: readonly Suite[]): Promise<void> {
     for (const search of this.searches) {
-      const { policy, lead, findings } = search
-      if (!policy.turns.includes(turn) || suites?.includes(lead.suite) === false) continue
+      const { policy, firstConfig, findings } = search
+      if (!policy.turns.includes(turn) || suites?.includes(firstConfig.suite) === false) continue
       const all = [...named, ...this.searches.flatMap((each) => each.findings.failure ?? [])]
       if (all.some(({ properties }) => endsCheck(this.#goal, properties))) return
-      const own = all.filter(({ target }) => target.suite === lead.suite && target.caughtBy === null)
+      const own = all.filter(({ target }) => target.suite === firstConfig.suite && target.caughtBy === null)
       if (own.some(({ properties, error }) => error !== undefined || breaksContract(properties))) continue
-      if (own.some(({ properties }) => hasUnexpectedViolation(properties))) findings.dropLemmas()
-      const further = this.searches.flatMap((each) => (each.lead.suite === lead.suite && each.findings.result) || [])
+      if (own.some(({ properties }) => hasUnexpectedViolation(properties))) findings.stopCheckingLemmas()
+      const further = this.searches.flatMap(
+        (each) => (each.firstConfig.suite === firstConfig.suite && each.findings.reported) || [],
+      )
       // Raised bounds have no watchdog, so they must not run the code that never ended in a world.
       if (further.some(({ world }) => world?.isUnfinished)) continue
       for (const outcome of [...own, ...further])
-        findings.close(findings.open.filter((property) => isDistrusted(outcome, property)))
+        findings.stopChecking(findings.stillChecked.filter((property) => isDistrusted(outcome, property)))
       await search.take(turn, own)
     }
   }
@@ -77,8 +79,8 @@ export class BeyondScope {
     const finished = { plan: this.#plan!, raisable: this.#raisable, outcomes }
     const results: TargetOutcome[] = []
     for (const { findings } of this.searches)
-      if (findings.result !== undefined && !this.#addsNothing(findings.result, [...outcomes, ...results]))
-        results.push(await withAssumptionsTried(findings.result, finished, this.#context))
+      if (findings.reported !== undefined && !this.#addsNothing(findings.reported, [...outcomes, ...results]))
+        results.push(await withAssumptionsTried(findings.reported, finished, this.#context))
     return results
   }
 

@@ -50,7 +50,7 @@ export async function searchWorlds(
       failedWorld: await withAssumptionsTried(worlds.findings.failure, { plan, raisable: [], outcomes: [] }, context),
     }
   const { raisedBounds, findings, raisable = [], outcomes = [] } = await searchBounds(suite, named, plan, context)
-  const found = findings?.failure ?? worlds?.findings.result ?? findings?.result
+  const found = findings?.failure ?? worlds?.findings.reported ?? findings?.reported
   const failedWorld = found && (await withAssumptionsTried(found, { plan, raisable, outcomes }, context))
   return { worlds: worlds?.outcome, raisedBounds, failedWorld }
 }

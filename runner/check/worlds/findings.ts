@@ -1,6 +1,7 @@
 /**
- * What a search beyond the named configurations has found, and which properties it still judges. Generated worlds and raised bounds
- * each have one of these, so the same rule says whose failure counts.
+ * Confirms and collects the failures in configurations that the check has generated itself. Two searches generate those: one makes
+ * larger configurations, called worlds, and the other raises the bounds of the named ones. Both use this file, so that one rule
+ * decides which of their failures fail the suite.
  */
 import { isChangedAnswer } from '../../../explore/vary/index.js'
 import { ModelError } from '../../../kernel/index.js'
@@ -17,38 +18,45 @@ import { type FailedWorld, type TargetOutcome, withFacts } from '../target-outco
 import { shippedBaseOf } from './shipped-base.js'
 
 export interface WorldContext extends JobRunner {
-  /** The ordinary check of one world. With `usesDatabase`, it replays that world's saved failures. */
+  /** Checks a generated configuration like a named one. With `usesDatabase`, it first replays the failures saved for it. */
   readonly checkWorld: (target: Target, plan: SamplingPlan, usesDatabase: boolean) => Promise<TargetOutcome>
 }
 
-/** A search of one suite beyond its named configurations. */
+/** The search of one suite in generated worlds, or with raised bounds. */
 export interface FurtherSearch {
   readonly policy: ScopePolicy
   /** The suite's first configuration in the check. */
-  readonly lead: Target
+  readonly firstConfig: Target
   readonly findings: WorldFindings
-  /** `outcomes` are those of the suite's configurations so far. */
+  /** Does the work that is due at this point of the check. `outcomes` are the results of the named configurations so far. */
   take(turn: StageTurn, outcomes: readonly TargetOutcome[]): Promise<void>
-  /** Adds what the search did to the outcome of a configuration that reports it. Any other is returned as it is. */
+  /** Adds a summary of the search to the outcome of a named configuration, if that configuration's report should show it. */
   addTo(outcome: TargetOutcome): TargetOutcome
 }
 
+/** Whether the model threw, or violated a property that the suite expects to hold. */
 const hasFailed = ({ properties, error }: TargetOutcome): boolean =>
   error instanceof ModelError || hasUnexpectedViolation(properties)
 
-/** A property that lists configurations by name is `unknown` if it is violated in one that has no name. */
+/**
+ * Whether the property is violated, but the suite does not say if that is expected. It lists its expected violations by the names of
+ * configurations, and a generated one has no name. The verdict is then `unknown`.
+ */
 export const isUnlisted = ({ cause }: CheckedProperty): boolean => cause === 'unlisted'
 
-/** A stall that is not proved leaves the property `unknown`. */
+/** Whether a run made no progress, without a proof that it never could. The verdict is then `unknown`. */
 export const isStall = ({ cause }: CheckedProperty): boolean => cause === 'no-progress'
 
-/** A property that searches would misjudge is not searched, so its failure is neither confirmed nor refuted. */
+/**
+ * Whether the outcome has a failure, or a suspected one that the check could neither confirm nor rule out. A property that searches
+ * would evaluate wrongly (`isMisjudged`) is of the second kind, because the check does not search it at all.
+ */
 const hasFinding = (outcome: TargetOutcome): boolean =>
   hasFailed(outcome) ||
   outcome.world?.isUnconfirmed === true ||
   outcome.properties.some((each) => isUnlisted(each) || isStall(each) || isMisjudged(outcome.direct, each))
 
-/** Whether the property has failed in a state in which it once held. It is then `unknown`, and none of its failures counts. */
+/** Whether the property has given two answers for one state. It is then impure, so none of its failures can be trusted. */
 export const hasChangedAnswer = ({ properties }: Pick<TargetOutcome, 'properties'>, property: AnyProperty): boolean =>
   properties.some(({ name, reason }) => name === property.name && isChangedAnswer(reason, property))
 
@@ -58,18 +66,23 @@ const NOT_REPEATED = {
     'a run failed, but not when it was repeated; look for a handler or a property that reads a value outside the state',
 } as const
 
-/** A failure that was seen forbids a pass, even if it does not recur. A doubt that the check has found is the better reason. */
+/**
+ * Turns every pass into `unknown`, because a failure that was seen once rules out a pass even if it does not recur. A property that is
+ * undecided already keeps its own reason, which is more specific.
+ */
 function withoutPasses(checked: TargetOutcome): TargetOutcome {
-  const undoubted = checked.properties.filter(({ cause }) => cause !== 'undecided')
+  const withoutReason = checked.properties.filter(({ cause }) => cause !== 'undecided')
   return withFacts(
     checked,
-    ...undoubted.map(({ name }) => ({ type: 'undecided', property: name, gap: NOT_REPEATED }) as const),
+    ...withoutReason.map(({ name }) => ({ type: 'undecided', property: name, gap: NOT_REPEATED }) as const),
   )
 }
 
 /**
- * Has the ordinary check repeat a failure, and asks whether the shipped base has it too. Returns `undefined` if that check shows
- * the failure to be an expected one. `property` is absent if the model threw.
+ * Reruns a failure as an ordinary check, which gives it a verdict and a counterexample. If the model is derived from a shipped one, it
+ * also finds out whether that base fails in the same way. Returns `undefined` if the suite turns out to expect the violation.
+ *
+ * `property` names the violated property, and is `undefined` if the model threw.
  */
 export async function confirmFailure(
   context: WorldContext,
@@ -77,11 +90,11 @@ export async function confirmFailure(
   plan: SamplingPlan,
   { property, ...origin }: Pick<FailedWorld, 'path' | 'smallest'> & { readonly property: string | undefined },
 ): Promise<TargetOutcome | undefined> {
-  const repeated = await context.checkWorld(target, plan, false)
-  // A stop must not turn a failure into a pass, so the check that it interrupted stands, with the verdict `unknown`.
-  const isUnconfirmed = !hasFinding(repeated) && context.stop.reason() === undefined
-  if (isUnconfirmed && repeated.verdict === 'invalid') return undefined
-  const checked = isUnconfirmed ? withoutPasses(repeated) : repeated
+  const rerun = await context.checkWorld(target, plan, false)
+  // A rerun that a time limit or Ctrl-C has interrupted says nothing about the failure. It is returned with its verdict `unknown`.
+  const isUnconfirmed = !hasFinding(rerun) && context.stop.reason() === undefined
+  if (isUnconfirmed && rerun.verdict === 'invalid') return undefined
+  const checked = isUnconfirmed ? withoutPasses(rerun) : rerun
   const { seed, depth } = plan
   const trace = property === undefined ? undefined : checked.counterexamples.get(property)
   const failure = { seed, depth, path: origin.path ?? 0, trace }
@@ -91,61 +104,71 @@ export async function confirmFailure(
   return { ...checked, world: { ...world, ...(base?.isSharedByBase && { isSharedByBase: true }) } }
 }
 
+/** What one search has found so far, and which properties it still has to check. */
 export class WorldFindings {
-  /** The check that fails the suite. */
+  /** The generated configuration that fails the suite. */
   failure: TargetOutcome | undefined
-  /** The first check whose failure the shipped base has too. It changes no verdict. */
-  advice: TargetOutcome | undefined
+  /** The first one in which the shipped base fails too. The report mentions it, but it changes no verdict. */
+  failureSharedWithBase: TargetOutcome | undefined
+  /** The first one with a suspected failure, whose verdict is `unknown`. */
   #undecided: TargetOutcome | undefined
-  /** The replays of saved failures that have found nothing, each with the configuration that reports it. */
-  readonly #replays: { readonly config: Target; readonly outcome: TargetOutcome }[] = []
+  /** The replays of saved failures that did not fail again, each with the named configuration whose report lists it. */
+  readonly #passedReplays: { readonly named: Target; readonly outcome: TargetOutcome }[] = []
 
-  /** `open` are the properties that are still judged. */
   constructor(
     private readonly policy: ScopePolicy,
     private readonly context: WorldContext,
-    public open: readonly AnyProperty[],
+    /** The properties that further runs are judged by. The search ends when none is left. */
+    public stillChecked: readonly AnyProperty[],
   ) {}
 
-  /** The further target of the check, if there is one. A failure says more than a violation that is `unknown`. */
-  get result(): TargetOutcome | undefined {
+  /** The failing generated configuration, or else an undecided one. The report shows it beside the named configurations. */
+  get reported(): TargetOutcome | undefined {
     return this.failure ?? this.#undecided
   }
 
-  /** Takes a check that has a finding, or that a stop interrupted before it could confirm one. */
+  /** Records a confirmed or suspected failure. A rerun that was interrupted is kept as the failure, so that the suite cannot pass. */
   add(outcome: TargetOutcome): void {
     const { world, target, properties, error } = outcome
     if (!this.policy.counts({ target, isSharedByBase: world?.isSharedByBase })) {
-      if (hasFinding(outcome)) this.advice ??= outcome
+      if (hasFinding(outcome)) this.failureSharedWithBase ??= outcome
     } else if (hasFinding(outcome) && !hasFailed(outcome)) this.#undecided ??= outcome
     else {
       this.failure = outcome
-      // After a lemma, the search goes on for the contract, whose violation would then take its place.
-      if (error !== undefined || breaksContract(properties)) this.open = []
-      else this.dropLemmas()
+      // A violation of the contract matters more than one of a lemma. So after a lemma, the search goes on to look for one.
+      if (error !== undefined || breaksContract(properties)) this.stillChecked = []
+      else this.stopCheckingLemmas()
     }
   }
 
-  /** Replays the saved failures of the target. The plan adds a short check, in case an edit has only moved the bug. */
-  async replay(config: Target, target: Target, plan: SamplingPlan, smallest?: FailedWorld['smallest']): Promise<void> {
+  /**
+   * Replays the failures that earlier checks saved for the generated `target`. `plan` adds a short check, in case an edit has only moved
+   * the bug. If nothing fails, the report of the `named` configuration says so.
+   */
+  async replaySaved(
+    named: Target,
+    target: Target,
+    plan: SamplingPlan,
+    smallest?: FailedWorld['smallest'],
+  ): Promise<void> {
     const world = { seed: plan.seed, path: undefined, depth: plan.depth, ...(smallest && { smallest }) }
     const outcome = { ...(await this.context.checkWorld(target, plan, true)), world }
-    if (!hasFinding(outcome)) this.#replays.push({ config, outcome })
-    // A violation of the contract takes the place of one of a lemma, and of no other.
-    else if (this.open.length > 0) this.add(outcome)
+    if (!hasFinding(outcome)) this.#passedReplays.push({ named, outcome })
+    // No property is left to check once the contract has failed, so a later failure can replace only that of a lemma.
+    else if (this.stillChecked.length > 0) this.add(outcome)
   }
 
-  /** Adds the saved failures that were not reproduced to the outcome of the configuration that reports them. */
-  withSaved(named: TargetOutcome): TargetOutcome {
-    const saved = this.#replays.flatMap(({ config, outcome }) => (config === named.target && outcome.saved) || [])
-    return saved.length === 0 ? named : { ...named, saved: [...(named.saved ?? []), ...saved] }
+  /** Adds the saved failures that did not fail again to the outcome of the named configuration whose report lists them. */
+  withSavedFailures(ofNamed: TargetOutcome): TargetOutcome {
+    const saved = this.#passedReplays.flatMap(({ named, outcome }) => (named === ofNamed.target && outcome.saved) || [])
+    return saved.length === 0 ? ofNamed : { ...ofNamed, saved: [...(ofNamed.saved ?? []), ...saved] }
   }
 
-  close(properties: readonly AnyProperty[]): void {
-    this.open = this.open.filter((each) => !properties.includes(each))
+  stopChecking(properties: readonly AnyProperty[]): void {
+    this.stillChecked = this.stillChecked.filter((each) => !properties.includes(each))
   }
 
-  dropLemmas(): void {
-    this.open = this.open.filter(({ lemma }) => !lemma)
+  stopCheckingLemmas(): void {
+    this.stillChecked = this.stillChecked.filter(({ lemma }) => !lemma)
   }
 }

@@ -56,7 +56,7 @@ const isEarly = (turn: StageTurn): boolean => turn === 'pause' || turn === 'firs
 export class WorldSearch implements FurtherSearch {
   readonly policy = BEYOND.worlds
   /** The first named configuration, whose outcome reports the worlds. */
-  readonly lead: Target
+  readonly firstConfig: Target
   readonly findings: WorldFindings
   readonly #checked: readonly AnyProperty[]
   #interrupted: string | undefined
@@ -74,10 +74,10 @@ export class WorldSearch implements FurtherSearch {
     private readonly plan: WorldsPlan,
     private readonly context: WorldContext,
   ) {
-    this.lead = configs[0]!
+    this.firstConfig = configs[0]!
     // A property that no named configuration has was left out by `--property`, or has never been tried.
     const isChecked = (each: AnyProperty): boolean => configs.some((config) => allProperties(config).includes(each))
-    this.#checked = this.lead.suite.properties.filter((each) => isChecked(each) && !isReachability(each))
+    this.#checked = this.firstConfig.suite.properties.filter((each) => isChecked(each) && !isReachability(each))
     this.findings = new WorldFindings(this.policy, context, this.#checked)
   }
 
@@ -85,11 +85,11 @@ export class WorldSearch implements FurtherSearch {
     const { findings } = this
     if (turn === 'saved') return this.#replaySaved()
     let ofLemma: FailedJob | undefined
-    while (findings.open.length > 0) {
+    while (findings.stillChecked.length > 0) {
       const found = await this.#findFailure(turn)
       if (found === undefined) break
       const { failure } = found.result
-      const isLemma = findings.open.some(({ name, lemma }) => lemma && name === failure.property)
+      const isLemma = findings.stillChecked.some(({ name, lemma }) => lemma && name === failure.property)
       this.#postponed = found.result
       // Until the next turn, the rest of the first search may find a failure of the contract.
       if (isLemma && turn === 'pause') break
@@ -113,12 +113,12 @@ export class WorldSearch implements FurtherSearch {
   async #searchStatedLimits(): Promise<void> {
     const { findings, context } = this
     const plan = { ...this.plan.reproduction, ...EFFORT_AT_LIMITS }
-    for (const { fields, config } of configsAtLimits(this.lead)) {
-      if (findings.result !== undefined || context.stop.reason() !== undefined) return
+    for (const { fields, config } of configsAtLimits(this.firstConfig)) {
+      if (findings.reported !== undefined || context.stop.reason() !== undefined) return
       const whole = this.#targetIn(config, undefined)
-      const target = whole && keepProperties(whole, (each) => !isLiveness(each) && findings.open.includes(each))
+      const target = whole && keepProperties(whole, (each) => !isLiveness(each) && findings.stillChecked.includes(each))
       if (target === undefined || target.properties.length === 0) continue
-      reportPhase({ name: `stated limits of ${this.lead.name}` })
+      reportPhase({ name: `stated limits of ${this.firstConfig.name}` })
       const { counterexamples, error } = await context.checkWorld(target, plan, false)
       const [property] = counterexamples.keys()
       if (property === undefined && error === undefined) continue
@@ -132,21 +132,27 @@ export class WorldSearch implements FurtherSearch {
   get outcome(): WorldsOutcome | undefined {
     const [generated, interrupted] = [this.#next, this.#interrupted]
     if (this.findings.failure !== undefined || (generated === 0 && interrupted === undefined)) return undefined
-    return { ...this.#extent, hasDiffered: this.#hasDiffered, generated, interrupted, advice: this.findings.advice }
+    return {
+      ...this.#extent,
+      hasDiffered: this.#hasDiffered,
+      generated,
+      interrupted,
+      advice: this.findings.failureSharedWithBase,
+    }
   }
 
   addTo(outcome: TargetOutcome): TargetOutcome {
-    const worlds = outcome.target === this.lead && this.outcome
-    return { ...this.findings.withSaved(outcome), ...(worlds && { worlds }) }
+    const worlds = outcome.target === this.firstConfig && this.outcome
+    return { ...this.findings.withSavedFailures(outcome), ...(worlds && { worlds }) }
   }
 
   async #replaySaved(): Promise<void> {
     const plan = { ...this.plan.reproduction, runs: SAVED_WORLD_RUNS }
-    for (const { config, smallest, property, retire } of savedWorldsOf(this.lead)) {
+    for (const { config, smallest, property, retire } of savedWorldsOf(this.firstConfig)) {
       const inWorld = this.#targetIn(config, property)
       const target = inWorld && (await withJudgedWorkload(this.context, inWorld, property))
       if (target?.generatedWorkload?.standing === 'excluded') retire()
-      else if (target !== undefined) await this.findings.replay(this.lead, target, plan, smallest)
+      else if (target !== undefined) await this.findings.replaySaved(this.firstConfig, target, plan, smallest)
     }
   }
 
@@ -154,7 +160,7 @@ export class WorldSearch implements FurtherSearch {
     const { seed, reproduction } = this.plan
     const copy = isEarly(turn) ? 'kept' : undefined
     return {
-      target: wireTarget({ ...this.lead, properties: this.findings.open, copy }, undefined),
+      target: wireTarget({ ...this.firstConfig, properties: this.findings.stillChecked, copy }, undefined),
       request: { seed, index, depth: reproduction.depth, cleared: this.#cleared },
       hasDiffered: this.#hasDiffered,
       pins: { keepsListsWhole: this.#keepsListsWhole },
@@ -164,7 +170,10 @@ export class WorldSearch implements FurtherSearch {
   /** Checks further worlds until one fails, or the work of the turn is spent. The one that fails is not yet accepted. */
   async #findFailure(turn: StageTurn): Promise<FailedJob | undefined> {
     const known = this.#postponed
-    if (known && propertiesShowing(known.failure.property, this.lead.suite, this.findings.open).length > 0)
+    if (
+      known &&
+      propertiesShowing(known.failure.property, this.firstConfig.suite, this.findings.stillChecked).length > 0
+    )
       return { job: this.#jobAt(this.#next, turn), result: known }
     const { inPause, byFirstRound, inAll } = this.policy.limitsAt(this.plan.runs, this.configs.length)
     const limit = turn === 'pause' ? inPause : turn === 'second round' ? inAll : byFirstRound
@@ -172,7 +181,11 @@ export class WorldSearch implements FurtherSearch {
     const { pool, stop } = this.context
     let found: FailedJob | undefined
     const announce = (): void =>
-      reportPhase({ name: `generated worlds of ${this.lead.name}`, done: Math.min(this.#work, limit), total: limit })
+      reportPhase({
+        name: `generated worlds of ${this.firstConfig.name}`,
+        done: Math.min(this.#work, limit),
+        total: limit,
+      })
     const take = ({ failure, unfinished, ...result }: Answers['world']): boolean => {
       if (unfinished !== undefined) {
         this.#endWith(unfinished)
@@ -195,11 +208,11 @@ export class WorldSearch implements FurtherSearch {
 
   /** A later world would most likely take as long, so none is tried. */
   #endWith(unfinished: UnfinishedWorld): void {
-    const { findings, lead } = this
-    const { config = lead.config } = unfinished.world ?? {}
-    const target = this.#targetIn(config, undefined) ?? { ...lead, scripts: [], isWorld: true }
+    const { findings, firstConfig } = this
+    const { config = firstConfig.config } = unfinished.world ?? {}
+    const target = this.#targetIn(config, undefined) ?? { ...firstConfig, scripts: [], isWorld: true }
     findings.add(unfinishedOutcome(target, unfinished, this.plan.reproduction))
-    findings.close(findings.open)
+    findings.stopChecking(findings.stillChecked)
   }
 
   #accept({ work, extent, comparedSteps }: WorldResult & WithComparedSteps): void {
@@ -224,8 +237,8 @@ export class WorldSearch implements FurtherSearch {
 
   /** Searches the world that has violated a lemma for a violation of the contract. No lemma is judged from then on. */
   async #searchPastLemma({ job: earlier }: FailedJob): Promise<FailedJob | undefined> {
-    this.findings.dropLemmas()
-    const target = { ...earlier.target, properties: this.findings.open.map(({ name }) => name) }
+    this.findings.stopCheckingLemmas()
+    const target = { ...earlier.target, properties: this.findings.stillChecked.map(({ name }) => name) }
     const job = { ...earlier, target, request: { ...earlier.request, work: PHASE_BUDGETS.pastLemma.default } }
     const result = await answerTo(this.context, { type: 'world', ...job })
     return result?.failure && { job, result: { ...result, failure: result.failure } }
@@ -233,13 +246,13 @@ export class WorldSearch implements FurtherSearch {
 
   async #examine({ job, result: { failure } }: FailedJob): Promise<void> {
     if (failure.symptom === 'changed answer') return this.#confirm([failure])
-    reportPhase({ name: `shrinking a generated world of ${this.lead.name}` })
+    reportPhase({ name: `shrinking a generated world of ${this.firstConfig.name}` })
     const shrunk = await answerTo(this.context, { type: 'shrinkWorld', ...job, failure }, SHRINK_GRACE)
     // Shrinking may turn a violation into a stall that a full probe clears, so the first world is kept in reserve.
     await this.#confirm(shrunk === undefined ? [failure] : failure.symptom ? [shrunk] : [shrunk, failure])
   }
 
-  /** Has the ordinary check confirm the first of these forms of a failure that it can. Its property is then not judged again. */
+  /** Reruns these forms of one failure as ordinary checks, until one is confirmed. Its property is then not judged again. */
   async #confirm([failure, ...others]: readonly (WorldFailure & Partial<ShrunkWorld>)[], copy?: 'new'): Promise<void> {
     const { config, seed, path, property, symptom, smallest = config as ShrunkWorld['smallest'] } = failure!
     const inWorld = this.#targetIn(config, property)
@@ -260,13 +273,13 @@ export class WorldSearch implements FurtherSearch {
       this.#keepsListsWhole = true
       this.#postponed = undefined
     } else if (isFirstStall) this.#cleared = { ...this.#cleared, [property!]: Infinity }
-    else this.findings.close(this.#checked.filter(({ name }) => (property ?? name) === name))
+    else this.findings.stopChecking(this.#checked.filter(({ name }) => (property ?? name) === name))
     this.findings.add(checked)
   }
 
   /** Returns `undefined` if the model no longer has such a world, or the property need not hold there. */
   #targetIn(config: string | object, violated: string | undefined): Target | undefined {
-    const { reference, name, suite, protocol } = this.lead
+    const { reference, name, suite, protocol } = this.firstConfig
     if (catchModelError(() => buildCluster(protocol, { config })) instanceof ModelError) return undefined
     const named = { reference, name, suite, protocol, config, properties: [], notSampled: [], caughtBy: null }
     const target: Target = typeof config === 'string' ? named : { ...named, isWorld: true }
