@@ -45,7 +45,7 @@ export function testOtherVersions(installed: string, tarball: () => string): voi
     expect((await sh(`node --print "require('fast-check').__version"`)).stdout).toMatch(new RegExp(`^${version}\\.`))
 
     writeExamples('docs/topics/fast-check.md', cwd)
-    writeExamples('docs/guide/searching-further.md', cwd)
+    writeExamples('docs/topics/scenarios.md', cwd)
     writeFileSync(join(cwd, 'counter.ts'), COUNTER)
     writeFileSync(join(cwd, 'combined.test.ts'), COMBINED)
     // Only with `esnext` do iterators have the helper methods that version 5 uses.

@@ -131,6 +131,7 @@ test.each([
   'docs/topics/liveness.md',
   'docs/topics/machines.md',
   'docs/topics/mutation.md',
+  'docs/topics/scenarios.md',
   'docs/topics/scripts.md',
   'docs/topics/steps.md',
 ])('%s: each command prints what the page shows after it', { tags: ['long'], timeout: LONG.testMs }, follow)

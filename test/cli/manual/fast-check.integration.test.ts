@@ -9,7 +9,7 @@ import { folder, LONG, MAIN, run } from '../run.js'
 
 const SCHEDULES = 'docs/topics/fast-check.md'
 const HISTORIES = 'docs/real-systems/histories.md'
-const SCENARIOS = 'docs/guide/searching-further.md'
+const SCENARIOS = 'docs/topics/scenarios.md'
 const COUNTER = blocks('docs/guide/running-checks.md', 'ts')[0]!
 
 /** Faultline's own dependency, from which the pages have their output. A seed gives other values in another version. */
