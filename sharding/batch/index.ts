@@ -1,5 +1,4 @@
 /** `worker`: answers jobs from standard input. */
-export { runSparkStep } from '../spark/steps.js'
 export { JobHost } from './host.js'
 export { checkHistoryText } from './inline-history.js'
 export { type BatchJob, errorLine, parseJob } from './job.js'

@@ -37,7 +37,7 @@ async function execute({ command, target, files, text, request, options = {} }: 
     return { result, traces: result.traces.map((trace) => JSON.parse(formatTrace(trace)) as unknown) }
   }
   if (command !== 'history') {
-    const { runSparkStep } = await import('../batch/index.js')
+    const { runSparkStep } = await import('../spark/index.js')
     return { result: await runSparkStep(command, request, options) }
   }
   if (files !== undefined)
