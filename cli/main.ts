@@ -84,7 +84,7 @@ export async function startCommandLine(): Promise<void> {
   process.on('exit', onEarlyExit)
   process.exitCode = await main(process.argv.slice(2), io)
   process.off('exit', onEarlyExit)
-  ownImage?.noteActivity(`${/^[a-z]+$/.exec(process.argv[2] ?? '')?.[0]} ${process.exitCode}`)
+  ownImage?.noteActivity(`exit ${process.exitCode}`)
   ownImage?.saveCode()
   // An adapter's leftover sockets and timers must not keep the process alive.
   if (uncaughtListener !== undefined) stdout.write('', () => stderr.write('', () => process.exit()))

@@ -1,45 +1,28 @@
-// Bundles the library, the command line and the browser code with esbuild.
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
-import { decode, encode } from '@jridgewell/sourcemap-codec'
+// Bundles the library and the browser code.
+import { readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
 import { build } from 'esbuild'
 import { minifySync } from 'rolldown/utils'
+import { isBare, writeChunks } from './chunks.mjs'
 import { collectLicences } from './licences.mjs'
 import { linkOwnImports } from './own-imports.mjs'
-import { resolveReExports } from './re-exports.mjs'
-import { BUNDLED, linkProxies, markProxies, writeProxies } from './require-proxies.mjs'
+import { BUNDLED, linkProxies, markProxies, PROXIED, writeProxies } from './require-proxies.mjs'
 
 /**
  * Writes one file per entry point, and shared code in chunks: loading hundreds of small modules would take longer than
  * most commands, and again in each worker. Runtime dependencies stay external because a user's model shares them.
+ * `entries` maps each path in dist/, without an extension, to its source.
  */
-export async function bundleLibrary(root, outdir, entryPoints) {
-  const { outputFiles } = await build({
-    absWorkingDir: root,
-    entryPoints,
-    outdir,
-    chunkNames: 'cli/[name]-[hash]',
-    bundle: true,
-    splitting: true,
-    packages: 'external',
-    plugins: [resolveReExports, markProxies],
-    format: 'esm',
-    platform: 'node',
-    target: 'node26',
-    logLevel: 'warning',
-    // Read on demand by runner/platform/stack.ts and cli/pages/source.
-    sourcemap: 'external',
-    sourcesContent: false,
-    write: false,
+export async function bundleLibrary(root, outdir, entries) {
+  await writeChunks(root, {
+    input: {
+      input: entries,
+      external: (id, importer) => isBare(id, importer) && !PROXIED.includes(id),
+      plugins: [markProxies],
+    },
+    output: { dir: outdir, chunkFileNames: 'cli/[name]-[hash].js' },
+    finish: (code, file) => linkOwnImports(linkProxies(code, file, outdir), file, outdir),
   })
-  for (const { path, text } of outputFiles) {
-    const contents = path.endsWith('.map')
-      ? compactSourceMap(text)
-      : linkOwnImports(linkProxies(text, path, outdir), path, outdir)
-    if (contents === undefined) continue
-    mkdirSync(dirname(path), { recursive: true })
-    writeFileSync(path, contents)
-  }
   writeProxies(outdir)
   await bundleWithLicences(root, join(outdir, 'require/LICENSE.txt'), {
     entryPoints: BUNDLED.map((name) => ({ in: name, out: name })),
@@ -58,22 +41,6 @@ async function bundleWithLicences(root, licenceFile, options) {
   writeFileSync(licenceFile, collectLicences(root, inputs))
 }
 
-/**
- * Keeps exact columns only for models and properties, whose functions pages quote. Other code needs only the line, for
- * stack traces. Returns `undefined` for a map without sources.
- */
-export function compactSourceMap(text) {
-  const { version, sources, mappings } = JSON.parse(text)
-  if (sources.length === 0) return undefined
-  const needsColumns = sources.map((source) => /^(\.\.\/)+(models|properties)\//.test(source))
-  const lines = decode(mappings).map((segments) =>
-    segments
-      .filter(([, source, line], i) => needsColumns[source] || line !== segments[i - 1]?.[2])
-      .map(([at, source, line, column]) => [at, source, line, needsColumns[source] ? column : 0]),
-  )
-  return JSON.stringify({ version, sources, names: [], mappings: encode(lines) })
-}
-
 /** Bundles the scripts and styles that the command line embeds in each page. */
 export async function bundleViewer(root, outdir) {
   await bundleWithLicences(root, join(outdir, 'viewer/LICENSE.txt'), {
@@ -90,7 +57,6 @@ export async function bundleViewer(root, outdir) {
     outdir: join(outdir, 'viewer'),
     format: 'iife',
     charset: 'utf8',
-    plugins: [resolveReExports],
     jsx: 'automatic',
     jsxImportSource: 'preact',
     // The first versions with DecompressionStream.

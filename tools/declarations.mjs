@@ -2,11 +2,13 @@
 import { execFile } from 'node:child_process'
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { createRequire } from 'node:module'
-import { dirname, join } from 'node:path'
+import { dirname, join, relative } from 'node:path'
 import { promisify } from 'node:util'
+import { parseAst } from 'rolldown/parseAst'
+import { Visitor } from 'rolldown/utils'
+import { resolveExports } from './declared-exports.mjs'
 import { listEntryPoints } from './entry-points.mjs'
 import { expandOptionInterfaces } from './option-interfaces.mjs'
-import { createReExportResolver } from './re-exports.mjs'
 
 const tsc = join(dirname(createRequire(import.meta.url).resolve('typescript/package.json')), 'bin/tsc')
 
@@ -23,14 +25,42 @@ export async function writeDeclarations(root, outdir) {
   const env = { GOGC: '400', ...process.env }
   await promisify(execFile)(process.execPath, [tsc, ...args, '--outDir', emitted], { cwd: root, env })
   const reachable = new Set(listEntryPoints(root).map(({ path }) => join(`${path}.d.ts`)))
-  const resolveReExports = createReExportResolver('.d.ts')
   for (const file of reachable) {
     const expanded = expandOptionInterfaces(root, emitted, file, readFileSync(join(emitted, file), 'utf8'))
-    const text = resolveReExports(join(emitted, file), expanded)
+    const text = bypassEntryFiles(join(emitted, file), expanded)
     for (const [, path] of text.replace(DOC_COMMENT, '').matchAll(RELATIVE_IMPORT))
       reachable.add(join(dirname(file), `${path}.d.ts`))
     mkdirSync(dirname(join(outdir, file)), { recursive: true })
     writeFileSync(join(outdir, file), text.replace(BUFFER_ARGUMENT, '$1'))
   }
   rmSync(emitted, { recursive: true })
+}
+
+/** Takes each name from the file that declares it. The package would otherwise need the declarations of all that an entry file exports. */
+function bypassEntryFiles(file, text) {
+  const source = ({ start, end }) => text.slice(start, end)
+  const isEntryFile = (literal) => /^\..*\/(index|internal)\.js$/.test(literal?.value)
+  const homeOf = ({ value }, name) => {
+    const home = resolveExports(join(dirname(file), value.replace(/\.js$/, '.d.ts'))).get(name)
+    if (home?.name !== name || resolveExports(home.file).get(name) !== home) return `'${value}'`
+    return `'./${relative(dirname(file), home.file)
+      .replaceAll('\\', '/')
+      .replace(/\.d\.ts$/, '.js')}'`
+  }
+  const edits = []
+  const split = (keyword) => (node) => {
+    if (!isEntryFile(node.source) || source(node).includes('/**') || source(node).includes('* as ')) return
+    const type = node[`${keyword}Kind`] === 'type' ? ' type' : ''
+    const statementOf = (each) =>
+      `${keyword}${type} { ${source(each)} } from ${homeOf(node.source, (each.imported ?? each.local).name)};`
+    edits.push([node, node.specifiers.map(statementOf).join(' ')])
+  }
+  new Visitor({
+    ImportDeclaration: split('import'),
+    ExportNamedDeclaration: split('export'),
+    TSImportType({ source, qualifier }) {
+      if (isEntryFile(source) && qualifier?.name) edits.push([source, homeOf(source, qualifier.name)])
+    },
+  }).visit(parseAst(text, { lang: 'dts' }))
+  return edits.reduceRight((result, [{ start, end }, edit]) => result.slice(0, start) + edit + result.slice(end), text)
 }

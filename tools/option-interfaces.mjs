@@ -4,15 +4,13 @@ import { readFileSync } from 'node:fs'
 import { dirname, join, relative } from 'node:path'
 import { parseAst } from 'rolldown/parseAst'
 import { resolveName } from './declared-exports.mjs'
-import { createReExportResolver } from './re-exports.mjs'
 
 const DERIVED = /(?:,| extends) OptionsOf<typeof (\w+)> \{/g
 const TYPE_NAME = /import\(["']([^"']+)\.js["']\)\.(\w+)|(?<!["'])\b[A-Z]\w+/g
-const resolveReExports = createReExportResolver('.ts')
 
 /** Returns the doc comment of each entry of a table in the sources. An entry without one has its help as a sentence. */
 function docsOf(file, name) {
-  const text = resolveReExports(file, readFileSync(file, 'utf8'))
+  const text = readFileSync(file, 'utf8')
   const { body } = parseAst(text, { lang: 'ts' })
   const from = body.find(({ specifiers }) => specifiers?.some(({ local }) => local.name === name))
   if (from) return docsOf(join(dirname(file), from.source.value.replace(/\.js$/, '.ts')), name)

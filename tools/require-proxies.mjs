@@ -21,20 +21,17 @@ const EAGER = ['immutable', 'commander', 'seedrandom', 'picocolors', 'fastest-le
  * module, and the HCL parser would otherwise install a whole editor.
  */
 export const BUNDLED = ['@sveltejs/acorn-typescript', 'codemirror-lang-hcl']
-const PROXIED = [...LAZY, ...EAGER]
+export const PROXIED = [...LAZY, ...EAGER]
 
 /** Keep in sync with cli/pages/bundle.ts, which resolves a proxy back to its package. */
 const proxyPath = (outdir, name) => join(outdir, 'require', `${name}.proxy.js`)
 
-/** An esbuild plugin that marks imports for `linkProxies`. The relative path is known only once chunks are placed. */
+/** A rolldown plugin that marks imports for `linkProxies`. The relative path is known only once chunks are placed. */
 export const markProxies = {
   name: 'require-proxies',
-  setup(build) {
-    build.onResolve({ filter: new RegExp(`^(${PROXIED.join('|')})$`) }, ({ path }) => ({
-      path: `require-proxy:${path}`,
-      external: true,
-      sideEffects: false,
-    }))
+  resolveId: {
+    filter: { id: new RegExp(`^(${PROXIED.join('|')})$`) },
+    handler: (name) => ({ id: `require-proxy:${name}`, external: true }),
   },
 }
 

@@ -44,7 +44,7 @@ export async function repeatOnRequest(check: () => Promise<number>): Promise<num
     // The watcher's next line must follow the report.
     for (const stream of [process.stdout, process.stderr]) await new Promise((flushed) => stream.write('', flushed))
     process.send!({ packageFiles: packageFingerprints() } satisfies IdleNotice)
-    ownImage?.noteActivity(`check ${code}`)
+    ownImage?.noteActivity(`exit ${code}`)
     ownImage?.saveCode()
     await nextCheckRequest()
     cancellation = new AbortController()

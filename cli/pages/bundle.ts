@@ -119,10 +119,10 @@ const memberSource = (owner: string, step: string | number): string =>
 function builtInImport(suite: string): string {
   const suites = JSON.parse(readFileSync(prebuiltPartPath('suites.json'), 'utf8')) as Record<
     string,
-    { part: string; name: string }
+    { path: string; name: string }
   >
-  const { part, name } = suites[suite]!
-  return `import { ${name} as suite } from ${JSON.stringify(prebuiltPartPath(part))}`
+  const { path, name } = suites[suite]!
+  return `import { ${name} as suite } from ${JSON.stringify(fileURLToPath(new URL(path, OWN_FOLDER)))}`
 }
 
 /** Packages that a model may import without having installed them. */

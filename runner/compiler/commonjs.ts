@@ -5,11 +5,10 @@ import Module, { createRequire } from 'node:module'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { isModuleNamespaceObject } from 'node:util/types'
 import { onReload } from '../../kernel/base/index.js'
-import { ownImage } from '../platform/image/index.js'
 import { expectNodeInternals } from '../platform/node-internals.js'
 import { PACKAGE } from '../platform/package-paths.js'
 import { transformCode } from './esbuild.js'
-import { imageModuleOf } from './image-facade.js'
+import { imageExports } from './image-facade.js'
 import { type CompiledModule, isCompiled, type ModuleGraph, packageTypeOf } from './module-graph.js'
 import { TYPESCRIPT_FILE } from './paths.js'
 import { entryFileOf, findSourceOfMissing, PROVIDED_PACKAGES, recordImport, resolveLocal } from './resolve.js'
@@ -73,9 +72,9 @@ export function installRequireHooks(graph: ModuleGraph): void {
   }
   const loadJavaScript = loader._extensions['.js']!
   const load = (module: CommonJsModule, file: string): void => {
-    const inImage = ownImage && imageModuleOf(file)
-    if (inImage) {
-      module.exports = ownImage!.modules[inImage]!()
+    const inImage = imageExports(file)
+    if (inImage !== undefined) {
+      module.exports = inImage
       return
     }
     if (!isCompiled(file) || isNativeScript(file, graph)) {

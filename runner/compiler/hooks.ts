@@ -15,11 +15,10 @@ import type {
 import { dirname, isAbsolute } from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { onReload } from '../../kernel/base/index.js'
-import { ownImage } from '../platform/image/index.js'
 import { PACKAGE } from '../platform/package-paths.js'
 import { isNativeScript, moduleFacade, toCommonJs } from './commonjs.js'
 import { transformCode } from './esbuild.js'
-import { fitsNarrowFacade, imageFacade, NARROW_FACADE, PROPERTIES_ENTRY } from './image-facade.js'
+import { imageFacade } from './image-facade.js'
 import { isCompiled, ModuleGraph, packageTypeOf } from './module-graph.js'
 import { isProjectFile, TYPESCRIPT_FILE } from './paths.js'
 import { urlOfDependency } from './reloadable-modules.js'
@@ -46,11 +45,10 @@ const pathOf = (url: string | undefined): string | undefined =>
   url?.startsWith('file:') ? fileURLToPath(url) : undefined
 
 function resolveImport(specifier: string, context: Context, next: Parameters<ResolveHookSync>[2]): ResolveFnOutput {
-  const { parentURL } = context
   try {
-    return resolveSource(specifier, context) ?? narrowed(next(specifier, context), specifier, parentURL)
+    return resolveSource(specifier, context) ?? next(specifier, context)
   } catch (error) {
-    return narrowed(next(...fallback(specifier, context, parentURL, error)), specifier, parentURL)
+    return next(...fallback(specifier, context, context.parentURL, error))
   }
 }
 
@@ -59,15 +57,6 @@ function resolveSource(specifier: string, { parentURL }: Context): ResolveFnOutp
   const file = importer && resolveLocal(pathOf(specifier) ?? specifier, importer)
   const query = specifier.startsWith('file:') ? new URL(specifier).search : ''
   return file ? { url: pathToFileURL(file).href + query, shortCircuit: true } : undefined
-}
-
-/** Spares a file that imports `faultline/properties` the loading of every model, unless it asks for the catalogue. */
-function narrowed(found: ResolveFnOutput, specifier: string, parentURL: string | undefined): ResolveFnOutput {
-  const importer = pathOf(parentURL)
-  if (ownImage === undefined || pathOf(found.url) !== PROPERTIES_ENTRY || !TYPESCRIPT_FILE.test(importer ?? ''))
-    return found
-  const fits = fitsNarrowFacade(importer!, threadGraph, specifier)
-  return fits ? { ...found, url: pathToFileURL(NARROW_FACADE).href } : found
 }
 
 /** Returns what to resolve instead of an import that failed. Rethrows `error` if there is nothing. */
@@ -102,7 +91,7 @@ function loadForDeno(url: string): LoadFnOutput | undefined {
 }
 
 function moduleSource(file: string, type: string | undefined): string | undefined {
-  const facade = ownImage && imageFacade(file)
+  const facade = imageFacade(file)
   if (facade !== undefined) return facade
   const isNativeJson = type === 'json' && !isProjectFile(file)
   if (file.endsWith('.json')) return isNativeJson ? undefined : jsonModule(file)

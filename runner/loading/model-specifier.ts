@@ -34,8 +34,8 @@ export function mayBeTarget(word: string, modelFile: string | undefined): boolea
 /** Whether the word names a built-in protocol or planted bug. Loads no model. */
 export const isShippedName = (word: string): boolean => shippedSuitesNamed(word).length > 0
 
-/** The module in dist/parts and the export of a suite of the catalogue; null for a specification. */
-type SuiteLocation = { readonly part: string; readonly name: string } | null
+/** The entry point and the export of a suite of the catalogue; null for a specification. */
+type SuiteLocation = { readonly path: string; readonly name: string } | null
 
 let shippedNames: readonly (readonly [SuiteLocation, readonly string[]])[] | undefined
 

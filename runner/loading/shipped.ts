@@ -2,7 +2,6 @@
 import type { Suite } from '../../properties/index.js'
 import { suiteOf } from '../../properties/internal.js'
 import { importBuilt } from '../platform/image/index.js'
-import { isBuilt } from '../platform/package-paths.js'
 import { shippedSuitesNamed } from './model-specifier.js'
 
 export const loadCatalogue = async (): Promise<readonly Suite[]> =>
@@ -18,12 +17,12 @@ async function loadSpecs(): Promise<readonly Suite[]> {
  * all, so that an error can suggest a name.
  */
 export async function shippedSuites(wanted?: string): Promise<Map<string, Suite>> {
-  const owners = isBuilt && wanted !== undefined ? shippedSuitesNamed(wanted) : []
+  const owners = wanted === undefined ? [] : shippedSuitesNamed(wanted)
   const groups =
     owners.length === 0
       ? [loadCatalogue(), loadSpecs()]
       : owners.map(async (owner) =>
-          owner === null ? loadSpecs() : [(await importBuilt(`parts/${owner.part}`))[owner.name] as Suite],
+          owner === null ? loadSpecs() : [(await importBuilt(owner.path))[owner.name] as Suite],
         )
   return new Map((await Promise.all(groups)).flat().map((suite) => [suite.protocol.name, suite]))
 }

@@ -1,15 +1,15 @@
 /** Keeps compiled code between processes, in a folder of bounded size. Any failure of the cache only costs time. */
-import { createHash } from 'node:crypto'
 import { lstatSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { crc32 } from 'node:zlib'
 
 const CACHE_BYTES_MAX = 256 << 20
 /** Minimum size charged for a file, which also bounds the number of files. */
 const FILE_BYTES_MIN = 32 << 10
 /** A thread checks the size of the folder at its first write, and again whenever it has written this much. */
 const EVICTION_INTERVAL_BYTES = 16 << 20
-const CHECKSUM_BYTES = 32
+const CHECKSUM_BYTES = 4
 
 let bytesUntilEviction = 0
 
@@ -26,7 +26,8 @@ export function cacheFolder(): string | undefined {
   }
 }
 
-const checksumOf = (content: Buffer): Buffer => createHash('sha256').update(content).digest()
+/** It only has to detect damage, since no other user can write to the folder. Every thread checks megabytes as it starts. */
+const checksumOf = (content: Buffer): Buffer => Buffer.from(Uint32Array.of(crc32(content)).buffer)
 
 /** Returns undefined if the file is missing or damaged. V8 does not validate bytecode, and aborts on a damaged block. */
 export function readCacheFile(folder: string, name: string): Buffer | undefined {

@@ -1,6 +1,6 @@
 /** Locations of the package's own files. */
 
-/** False when running from the sources. The build puts this module in a chunk of `dist/cli`. */
+/** False when running from the sources. The build puts this module in a chunk of `dist/cli`, and in a part of `dist/image`. */
 export const isBuilt = !import.meta.url.endsWith('.ts')
 export const PACKAGE = new URL('../../package.json', import.meta.url)
 const DIST = new URL('dist/', PACKAGE)

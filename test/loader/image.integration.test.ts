@@ -2,7 +2,6 @@
  * The command line runs from the image, with a code cache, and loads simple models without module hooks.
  * @module-tag long
  */
-import { createHash } from 'node:crypto'
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
@@ -36,7 +35,7 @@ test.each([
   const probe = `import { vocabulary } from 'faultline'\n${statement}
 try { vocabulary().protocol(null) } catch (error) { console.log(error.stack) }`
   const probed = await faultline(`list ${name}`, { cwd: folderWith({ [name]: probe }) })
-  expect(probed.stderr).toMatch(/at .*dist\/cli\/image\.js/)
+  expect(probed.stderr).toMatch(/at .*dist\/image\//)
 })
 
 test('a missing export is reported with the specifier as it was written', async () => {
@@ -44,20 +43,18 @@ test('a missing export is reported with the specifier as it was written', async 
   expect((await faultline('list a.ts', { cwd })).stderr).toContain("'./b.js' does not provide an export named 'absent'")
 })
 
-test('the code cache is written once, and replaced if it is damaged or belongs to another build', async () => {
+test('the code cache is written once, and replaced if it is damaged', async () => {
   const temporary = folder()
   const list = () => faultline('list wallet', { env: { TMPDIR: temporary } })
   const { stdout } = await list()
   const cache = join(temporary, readdirSync(temporary)[0]!)
-  const file = join(cache, readdirSync(cache)[0]!)
+  const file = join(cache, readdirSync(cache).find((name) => name.includes('-cli-main-'))!)
   const { ino, size } = statSync(file)
   expect((await list()).stdout).toBe(stdout)
   expect(statSync(file).ino).toBe(ino)
   const text = readFileSync(file, 'latin1')
   const zeroed = text.slice(0, 8192) + '\0'.repeat(4096) + text.slice(12_288)
-  const otherBuild = Buffer.from(text.slice(0, -32).replace('"digest":"', '"digest":"other'), 'latin1')
-  const withChecksum = Buffer.concat([otherBuild, createHash('sha256').update(otherBuild).digest()]).toString('latin1')
-  for (const damaged of ['', text.slice(0, size / 4), zeroed, withChecksum]) {
+  for (const damaged of ['', text.slice(0, size / 4), zeroed]) {
     writeFileSync(file, damaged, 'latin1')
     expect(await list()).toMatchObject({ code: 0, stdout })
     expect(readFileSync(file, 'latin1').split('\n', 1)).toEqual(text.split('\n', 1))
@@ -75,5 +72,5 @@ test('a process that changes the flags of V8 leaves the code cache as it is', as
   expect((await faultline('list flagged.mjs', { cwd, env })).code).toBe(0)
   expect(caches()).toEqual([])
   await faultline('list plain.mjs', { cwd, env })
-  expect(caches()).toHaveLength(1)
+  expect(caches()).not.toEqual([])
 })

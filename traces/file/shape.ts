@@ -1,32 +1,16 @@
 /** Validates a trace against its JSON Schema and translates Ajv's errors into our messages. */
-import { Ajv2020, type ErrorObject, type ValidateFunction } from 'ajv/dist/2020.js'
+import type { ErrorObject } from 'ajv/dist/2020.js'
 import { nearestName } from '../../kernel/base/index.js'
-import machineSchema from '../machine-trace.schema.json' with { type: 'json' }
-import schema from '../trace.schema.json' with { type: 'json' }
 import { briefJson, type FileProblem, formatJsonPath, type JsonPath } from './location.js'
-
-const OPTIONS = {
-  allErrors: true,
-  discriminator: true,
-  verbose: true,
-  strictTypes: false,
-  // These options cut schema compilation, which outweighs parsing, to a quarter. Tests validate the schemas themselves.
-  validateSchema: false,
-  meta: false,
-  inlineRefs: false,
-  code: { optimize: false },
-}
-
-const compiled = new Map<object, ValidateFunction>()
+import { type TraceSchemaName, validatorOf } from './validators.js'
 
 /** Returns the schema violations in no particular order; empty for a valid trace. */
-export const shapeFindings = (value: unknown): FileProblem[] => findingsOf(schema, value)
+export const shapeFindings = (value: unknown): FileProblem[] => findingsOf('protocol', value)
 
-export const machineShapeFindings = (value: unknown): FileProblem[] => findingsOf(machineSchema, value)
+export const machineShapeFindings = (value: unknown): FileProblem[] => findingsOf('machine', value)
 
-function findingsOf(wanted: object, value: unknown): FileProblem[] {
-  // Compiled on first use: most commands never read a trace.
-  const validate = compiled.getOrInsertComputed(wanted, () => new Ajv2020(OPTIONS).compile(wanted))
+function findingsOf(schema: TraceSchemaName, value: unknown): FileProblem[] {
+  const validate = validatorOf(schema)
   return validate(value) ? [] : (validate.errors ?? []).map((error) => toProblem(error, value))
 }
 

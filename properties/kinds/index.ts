@@ -1,0 +1,15 @@
+/** The property language: the kinds of property, and the suites that bind them to a protocol. It loads no model. */
+
+export { noDeadlock } from './deadlock/index.js'
+export type { ExhaustiveOptions } from './exhaustive.js'
+export { eventually, eventuallyAlways, isLiveness, leadsTo } from './liveness.js'
+export { type MachineProperty, type MachineSuite, machineSuite } from './machine-suite.js'
+export { forEachNodeStep, neverDecreases, writtenOnce } from './node-steps.js'
+export type { Past } from './past.js'
+export { always, finallyHolds, forEachNode, forEachPair, history, none, sometimes } from './property.js'
+export type { AnyProperty, Property, PropertyOptions, RelativeView } from './property-types.js'
+export { refines } from './refinement.js'
+export { script } from './script.js'
+export { everyStep } from './step.js'
+export { expectationOf, propertiesFor, suite } from './suite.js'
+export type { PlantedBug, Suite } from './suite-types.js'
