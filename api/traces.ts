@@ -1,5 +1,5 @@
 /** The library functions on traces: `replay`, `shrink` and `drawTrace`. */
-import type { MachineSuite, Suite } from '../properties/index.js'
+import type { MachineSuite, Suite } from '../properties/kinds/index.js'
 import { attachTraces, resolveTrace, SUITE_PARSER } from '../runner/loading/index.js'
 import { createModelPool } from '../runner/model-worker/index.js'
 import {

@@ -4,8 +4,8 @@
  * planted bug and the worlds get a check of their own, so that nothing else is searched or can end their work.
  */
 import { protocolName } from '../kernel/index.js'
-import type { Suite } from '../properties/index.js'
 import { propertiesAndScriptsFor } from '../properties/internal.js'
+import type { Suite } from '../properties/kinds/index.js'
 import { runCheck, runWorlds, type TargetOutcome } from '../runner/check/index.js'
 import { runVary, type VaryRun } from '../runner/check/vary/index.js'
 import { inMemorySuite } from '../runner/loading/index.js'

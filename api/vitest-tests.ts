@@ -4,8 +4,8 @@ import { hasOwnCode } from '../explore/direct/index.js'
 import { BUDGETS, isBound } from '../kernel/base/events/index.js'
 import { isSafety } from '../kernel/base/property-kinds/index.js'
 import { maskText } from '../kernel/base/secrets/index.js'
-import type { AnyProperty, Suite } from '../properties/index.js'
 import { isAssertionsProperty, propertiesAndScriptsFor } from '../properties/internal.js'
+import type { AnyProperty, Suite } from '../properties/kinds/index.js'
 import {
   allowsWorlds,
   breaksContract,

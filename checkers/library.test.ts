@@ -1,6 +1,6 @@
 /** What a program that calls the checkers can rely on: its data stays its own, and it can say what the command's flags say. */
 import { describe, expect, test } from 'vitest'
-import { isolationLattice } from '../properties/index.js'
+import { isolationLattice } from '../properties/oracles/lattices/index.js'
 import {
   type History,
   type HistoryEvent,

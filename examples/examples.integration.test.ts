@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import type { Suite } from '../properties/index.js'
+import type { Suite } from '../properties/kinds/index.js'
 import { sample } from '../test/suites/sampling.js'
 import { jobQueueSuite } from './job-queue.js'
 import { withFencingToken, withoutFencingToken } from './lock-service.js'

@@ -22,7 +22,7 @@ export const IMAGE_PROGRAMS = [
   'real-systems/claims/command/worker',
 ]
 /** Dependencies that most commands load, and that share no state with a user's copy. Immutable does. */
-const INLINED = /^(commander|fast-check|fastest-levenshtein|picocolors|pure-rand)(\/|$)/
+const INLINED = /^(commander|fast-check|fastest-levenshtein|picocolors|picomatch|pure-rand)(\/|$)/
 const LOADER = 'image/loader.cjs'
 
 /** Where the ES module of a program is written. Runtimes other than Node use it. */
@@ -50,13 +50,8 @@ export async function writeImage(root, outdir, exported, internal) {
     publicNames: Object.fromEntries(exported.map((path) => [`${path}.js`, entryOf(path).exports])),
   }
   writeFileSync(join(dir, 'index.json'), JSON.stringify(index))
-  writeFileSync(
-    join(dir, 'LICENSE.txt'),
-    collectLicences(
-      root,
-      parts.flatMap(({ moduleIds }) => moduleIds),
-    ),
-  )
+  const modules = parts.flatMap(({ moduleIds }) => moduleIds)
+  writeFileSync(join(dir, 'LICENSE.txt'), collectLicences(root, modules))
   const loader = join(root, 'runner/platform/image/loader.ts')
   await build({ input: loader, platform: 'node', output: { file: join(outdir, LOADER), format: 'cjs' } })
   for (const program of IMAGE_PROGRAMS) writeFileSync(join(outdir, `${program}.js`), launcherOf(program))

@@ -1,9 +1,10 @@
 // Generates the linter's import rules, and the tables of the architecture page, from layers.mjs.
 import { readFileSync } from 'node:fs'
-import { EXCEPTIONS, FOLDERS, LAYERS, LEAF_IMPORTERS, SUBLAYERS } from './layers.mjs'
+import { CATALOGUE_IMPORTERS, EXCEPTIONS, FOLDERS, LAYERS, LEAF_IMPORTERS, SUBLAYERS } from './layers.mjs'
 
 const TOP_LEVEL = Object.keys(FOLDERS)
 const LEAVES = TOP_LEVEL.filter((folder) => FOLDERS[folder].isLeaf)
+const CORE = TOP_LEVEL.slice(0, TOP_LEVEL.indexOf(LEAVES[0]))
 const ORDERS = {
   ...Object.fromEntries(Object.entries(LAYERS).map(([folder, layers]) => [folder, Object.keys(layers)])),
   ...SUBLAYERS,
@@ -52,6 +53,12 @@ function entryFilePattern(path) {
   }
 }
 
+const CATALOGUE_PATTERN = {
+  message:
+    'This loads shipped models. Import the property language from properties/kinds/index.ts; see tools/layers.mjs.',
+  group: ['**/properties/index.js', '**/properties/suites/**'],
+}
+
 function layerPatterns(path) {
   return Object.entries(ORDERS).flatMap(([folder, order]) => {
     const rank = order.findIndex((layer) => isWithin(path, `${folder}/${layer}`))
@@ -66,7 +73,13 @@ function layerPatterns(path) {
 
 function patternsOf(path, overrides = EXCEPTIONS[path]) {
   const [top] = path.split('/')
-  return [folderPattern(path, top, { ...FOLDERS[top], ...overrides }), entryFilePattern(path), ...layerPatterns(path)]
+  const mayImportCatalogue = top === 'properties' || !CORE.includes(top) || CATALOGUE_IMPORTERS.includes(path)
+  return [
+    folderPattern(path, top, { ...FOLDERS[top], ...overrides }),
+    entryFilePattern(path),
+    ...layerPatterns(path),
+    ...(mayImportCatalogue ? [] : [CATALOGUE_PATTERN]),
+  ]
 }
 
 function leafImporterRule(file) {
@@ -90,7 +103,8 @@ function importRules() {
   const overrides = [
     ...[...paths].map((path) => override([`${path}/**`], patternsOf(path))),
     ...LEAF_IMPORTERS.map(leafImporterRule),
-    override(['index.ts'], [mainEntry, entryFilePattern('index.ts')]),
+    ...CATALOGUE_IMPORTERS.map((file) => override([file], patternsOf(file))),
+    override(['index.ts'], [mainEntry, entryFilePattern('index.ts'), CATALOGUE_PATTERN]),
     override(['site/**'], [{ message: 'site does not import tests.', group: ['**/test/**', 'vitest'] }]),
     override(
       ['examples/**', 'cli/init/template/**'],

@@ -26,7 +26,7 @@ export const FOLDERS = {
   },
   explore: {
     holds: 'the searches. They know the kinds of property, but not the catalogue',
-    except: ['models', 'properties/suites'],
+    except: ['models'],
     uses: ['fast-check'],
   },
   runner: {
@@ -71,6 +71,18 @@ export const LEAF_IMPORTERS = [
   'api/vitest.ts',
   'api/check.ts',
   'api/history.ts',
+]
+
+/**
+ * The only files of the core that may import the catalogue from outside `properties/`: those that find a suite by its name, or
+ * describe them all. The others import the property language from `properties/kinds/index.ts`.
+ */
+export const CATALOGUE_IMPORTERS = [
+  'runner/loading/shipped.ts',
+  'cli/commands/list.ts',
+  'cli/descriptions/index.ts',
+  'cli/init/shipped-model.ts',
+  'cli/init/uncopyable.ts',
 ]
 
 /** The layers of the largest folders, lowest first, and what each holds. A layer may import only those before it. */

@@ -2,9 +2,9 @@
 
 import { nearestName } from '../../kernel/base/index.js'
 import { describeField, valuesText } from '../../kernel/index.js'
-import { catalogue, type Suite } from '../../properties/index.js'
+import { actorSpecs, catalogue, machineSpecs } from '../../properties/index.js'
 import { type Exhaustive, expectationIn, propertiesAndScriptsFor, requiredOutcome } from '../../properties/internal.js'
-import { actorSpecs, machineSpecs } from '../../properties/suites/specs/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import { type AnomalyMatch, findAnomaly, findRelatedViolations } from '../../runner/loading/anomalies/index.js'
 import {
   brokenFiles,

@@ -2,7 +2,8 @@
  * Prose about the shipped models and the systems that they cite. It is kept apart from the models and their suites, which
  * workers load, pages embed, and variants inherit from.
  */
-import { catalogue, type Suite } from '../../properties/index.js'
+import { catalogue } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import { consensusDescriptions } from './consensus.js'
 import type { Description, Descriptions } from './description.js'
 import { multiWriterDescriptions } from './multi-writer.js'

@@ -1,7 +1,6 @@
 /** Says why `init --from` cannot copy something that `list` knows, and what to do instead. */
 import { protocolName } from '../../kernel/index.js'
-import { catalogue } from '../../properties/index.js'
-import { actorSpecs, machineSpecs } from '../../properties/suites/specs/index.js'
+import { actorSpecs, catalogue, machineSpecs } from '../../properties/index.js'
 import { findAnomaly } from '../../runner/loading/anomalies/index.js'
 import { systemCalled, unknownShippedProtocol } from '../../runner/loading/index.js'
 import { faultlineCommand, UsageError } from '../../runner/platform/index.js'

@@ -3,7 +3,7 @@ import { appendFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'n
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import type { Suite } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import { isUntouchedCopy } from '../../runner/loading/copies.js'
 import { FIRST_EDITS } from './first-edits.js'
 import { shippedModelTemplate } from './shipped-model.js'

@@ -2,7 +2,7 @@
 
 import { join } from 'node:path'
 import { uncheckedAdvice } from '../../explore/analyses/advice/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { editOfTrace, findDurableHint } from '../../runner/check/causes/index.js'
 import { counterexampleNotes } from '../../runner/check/counterexamples/index.js'
 import type { CheckRun, TargetOutcome } from '../../runner/check/index.js'

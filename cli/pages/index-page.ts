@@ -4,7 +4,7 @@
  */
 
 import { modelKind, protocolName } from '../../kernel/index.js'
-import { isLiveness } from '../../properties/index.js'
+import { isLiveness } from '../../properties/kinds/index.js'
 import { hasThrown } from '../../runner/check/counterexamples/index.js'
 import {
   type CheckContext,

@@ -2,8 +2,8 @@
 
 import { evidenceOf } from '../../explore/index.js'
 import { isHistoryProperty } from '../../kernel/base/property-kinds/index.js'
-import type { AnyProperty } from '../../properties/index.js'
 import { assertionsPlaceholder, exceptionsPlaceholder } from '../../properties/internal.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import type { TargetOutcome } from '../../runner/check/index.js'
 import { failedWorldText, worldCommand, worldLimitLines } from '../../runner/check/wording/index.js'
 import type { ExhaustOutcome } from '../../runner/exhaust/index.js'

@@ -1,7 +1,7 @@
 /** What a suite declares to go wrong, in its configurations and by its planted bugs, each with the check that shows it. */
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
-import { type AnyProperty, propertiesFor, type Suite } from '../../properties/index.js'
 import { expectationIn, expectedReason } from '../../properties/internal.js'
+import { type AnyProperty, propertiesFor, type Suite } from '../../properties/kinds/index.js'
 import { levelsAmong, weakestAmong } from '../../properties/oracles/lattices/index.js'
 import { findTitle, propertyTitle } from '../../traces/index.js'
 import type { SystemDesign } from '../descriptions/index.js'

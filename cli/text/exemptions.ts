@@ -1,7 +1,8 @@
 /** The properties that a suite waives or gives up, each with the author's reason. */
-import type { Suite } from '../../properties/index.js'
+
 import { expectationIn, expectedReason } from '../../properties/internal.js'
 import { isAcceptance } from '../../properties/kinds/accepted-anomalies/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import type { TargetOutcome } from '../../runner/check/index.js'
 import { configName } from '../../runner/loading/index.js'
 import { propertyTitle } from '../../traces/index.js'

@@ -1,8 +1,8 @@
 /** Words for expectations: those of a configuration, with the levels of a lattice collapsed, and those of one verdict. */
 
 import type { PropertyVerdict } from '../../explore/index.js'
-import { type AnyProperty, expectationOf, propertiesFor, type Suite } from '../../properties/index.js'
 import { type Expected, expectationIn } from '../../properties/internal.js'
+import { type AnyProperty, expectationOf, propertiesFor, type Suite } from '../../properties/kinds/index.js'
 import { levelsAmong, type Strongest, weakestAmong } from '../../properties/oracles/lattices/index.js'
 import { inheritedText } from '../../runner/check/counterexamples/index.js'
 import { expectedViolationReason, type Target } from '../../runner/loading/index.js'

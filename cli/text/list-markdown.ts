@@ -1,6 +1,5 @@
 /** `faultline list --markdown`: suites as Markdown, with the recorded results of exhaustive searches. */
 import { BUDGETS, type Budgets, isShipped, protocolName, System } from '../../kernel/index.js'
-import { type AnyProperty, expectationOf, propertiesFor, type Suite } from '../../properties/index.js'
 import {
   type Exhaustive,
   exhaustiveSystem,
@@ -9,6 +8,7 @@ import {
   isProvedByDeclaredSearch,
   recordedProofOf,
 } from '../../properties/internal.js'
+import { type AnyProperty, expectationOf, propertiesFor, type Suite } from '../../properties/kinds/index.js'
 import { levelsAmong } from '../../properties/oracles/lattices/index.js'
 import { changedBaseOf } from '../../runner/loading/index.js'
 import { findTitle, propertyTitle } from '../../traces/index.js'

@@ -1,5 +1,5 @@
 /** The short form of `faultline list`: one line per protocol. */
-import type { Suite } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import { escapeInvisible, truncateToWidth, widthOf } from '../../traces/render/index.js'
 import type { Style } from './style.js'
 

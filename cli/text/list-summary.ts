@@ -1,6 +1,6 @@
 /** `faultline list <protocol>`: what the model is, what can go wrong, and how it differs from its source. */
 import { listText } from '../../kernel/base/index.js'
-import type { Suite } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import { changedBaseOf, systemCalled } from '../../runner/loading/index.js'
 import { faultlineCommand } from '../../runner/platform/index.js'
 import { count, escapeInvisible } from '../../traces/render/index.js'

@@ -1,5 +1,5 @@
 /** `faultline list <system>`: what can go wrong in a real system, and the models that cite it. */
-import type { Suite } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import type { CitedSystem } from '../../runner/loading/index.js'
 import { descriptionOf, designsOfSystem } from '../descriptions/index.js'
 import { anomalyOfDesign, checkArguments } from './anomalies.js'

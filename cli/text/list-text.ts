@@ -1,8 +1,8 @@
 /** The text output of `faultline list --verbose`: a protocol's introduction, configurations, expected results and planted bugs. */
 
 import { describeField, valuesText } from '../../kernel/index.js'
-import type { AnyProperty, Suite } from '../../properties/index.js'
 import type { Exhaustive } from '../../properties/internal.js'
+import type { AnyProperty, Suite } from '../../properties/kinds/index.js'
 import type { OutputFlags } from '../../runner/options/index.js'
 import { findTitle, propertyTitle } from '../../traces/index.js'
 import { count, escapeInvisible, withCommas } from '../../traces/render/index.js'

@@ -3,8 +3,8 @@
 import type { LivenessCut } from '../../explore/exhaustive/index.js'
 import { DEPTH_DEFAULT, schedulerDefault } from '../../explore/index.js'
 import { isQuiescenceProperty, isReachability } from '../../kernel/base/property-kinds/index.js'
-import { isLiveness } from '../../properties/index.js'
 import { FAILURE_PROPERTIES } from '../../properties/kinds/failures/index.js'
+import { isLiveness } from '../../properties/kinds/index.js'
 import type { WithUnreached } from '../../runner/check/causes/index.js'
 import { laterStatesText } from '../../runner/check/deadlines/index.js'
 import {

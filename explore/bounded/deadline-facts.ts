@@ -1,5 +1,5 @@
 /** Translates the results of the searches beyond a clock's horizon into the ledger's facts. */
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { unknownVerdict } from '../judging/unknown-cause.js'
 import type { LedgerFact } from '../verdicts/ledger/index.js'
 import type { DeadlineSearch, LateWitness } from './deadline-searcher.js'

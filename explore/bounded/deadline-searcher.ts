@@ -4,7 +4,7 @@ import { type AnyProtocol, type Run, System, type SystemOptions } from '../../ke
 import { findDeadlines } from '../../kernel/internal.js'
 import { buildCluster, ReductionError } from '../../kernel/system/index.js'
 import { CatchUpError, CatchUpLimit, type ExtendedClock } from '../../kernel/system/time/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { replayTrace, systemOf, type Trace } from '../../traces/index.js'
 import { shrunkTrace } from '../counterexamples/counterexample.js'
 import { buildWitness } from '../counterexamples/witness.js'

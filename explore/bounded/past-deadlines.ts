@@ -14,7 +14,7 @@
 import { type AnyProtocol, ModelError, type SystemOptions } from '../../kernel/index.js'
 import { buildCluster } from '../../kernel/system/index.js'
 import { CatchUpError, TIME_MAX } from '../../kernel/system/time/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import type { LedgerFact } from '../verdicts/ledger/index.js'
 import { factsOfDeadlineSearches } from './deadline-facts.js'
 import {

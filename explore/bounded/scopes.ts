@@ -13,7 +13,7 @@ import {
   System,
   type SystemOptions,
 } from '../../kernel/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { scheduleOfTrace } from '../../traces/follow/index.js'
 import type { Trace } from '../../traces/index.js'
 import { shrunkTrace } from '../counterexamples/counterexample.js'

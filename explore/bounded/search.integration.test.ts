@@ -1,7 +1,7 @@
 import { Record } from 'immutable'
 import { expect, test } from 'vitest'
 import { type ViewOf, vocabulary } from '../../kernel/index.js'
-import { finallyHolds } from '../../properties/index.js'
+import { finallyHolds } from '../../properties/kinds/index.js'
 import { suite } from '../../properties/kinds/suite.js'
 import { replayTrace, systemOf } from '../../traces/index.js'
 import { Judge } from '../judging/judge.js'

@@ -12,8 +12,8 @@ import {
   type SystemOptions,
 } from '../../kernel/index.js'
 import { ReductionError } from '../../kernel/system/index.js'
-import type { AnyProperty, Suite } from '../../properties/index.js'
 import { expectationIn, expectedReason } from '../../properties/internal.js'
+import type { AnyProperty, Suite } from '../../properties/kinds/index.js'
 import { scheduleOfTrace } from '../../traces/follow/index.js'
 import { replayTrace, systemOf, type Trace } from '../../traces/index.js'
 import { shrunkTrace } from '../counterexamples/counterexample.js'

@@ -1,7 +1,7 @@
 /** The work spent on one counterexample is bounded, and its trace claims only what that work has shown. */
 import { expect, test } from 'vitest'
 import type { AnyProtocol, AnyView } from '../../kernel/index.js'
-import { always } from '../../properties/index.js'
+import { always } from '../../properties/kinds/index.js'
 import { erased, ToyState, toy, toyWords } from '../../test/protocols/minimal.js'
 import { SHRINK_SHARES, ShrinkBudget } from '../../traces/shrink/index.js'
 import { Sampler } from '../random/sample/sampler.js'

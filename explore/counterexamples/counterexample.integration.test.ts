@@ -1,7 +1,8 @@
 /** End-to-end tests of finding and shrinking, on planted bugs of every protocol. */
 import * as fc from 'fast-check'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { catalogue, type PlantedBug, type Suite } from '../../properties/index.js'
+import { catalogue } from '../../properties/index.js'
+import type { PlantedBug, Suite } from '../../properties/kinds/index.js'
 import { splitCases } from '../../test/harness/long-cases.js'
 import { isThorough, tries } from '../../test/harness/thorough.js'
 import { expectSameMessages } from '../../test/traces/same-messages.js'

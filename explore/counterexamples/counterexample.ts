@@ -3,7 +3,7 @@
 import { isLiveness, isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
 import { catchModelError, type Json, ModelError, type Run, System, toJson } from '../../kernel/index.js'
 import { listedRun } from '../../kernel/internal.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import {
   type FailingSystem,
   type OperationFreedom,

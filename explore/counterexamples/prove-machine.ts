@@ -1,6 +1,6 @@
 /** Searches a machine for a shorter counterexample with its own engine, and converts the result to a run of its adapter. */
 import { ModelError, type System, systemKind } from '../../kernel/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { machineTraceOf, runOfMachineTrace } from '../../traces/machine/index.js'
 import { coveredSteps } from '../exhaustive/explicit/conclude.js'
 import { searchOf } from '../exhaustive/sound-search.js'

@@ -5,7 +5,7 @@
  * configuration offers, such as the last of five versions, while a configuration with two shows the bug by another run.
  */
 import { canonicalText, type Run, toJson } from '../../kernel/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { type FailingSystem, type ScenarioChanges, withSmallerConfigs } from '../../traces/shrink/index.js'
 import type { ProofOptions } from './proof-budget.js'
 import { searchShorterIn } from './prove.js'

@@ -1,7 +1,7 @@
 /** Turns a run that satisfies a `sometimes` property into a witness trace. */
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import type { Run } from '../../kernel/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import type { Trace } from '../../traces/index.js'
 import { shrinkRun } from '../../traces/shrink/index.js'
 import type { Judge } from '../judging/judge.js'

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { type AnyProtocol, vocabulary, vocabularyOf } from '../../kernel/index.js'
 import { anyValue, oneOf, variables } from '../../kernel/machine/index.js'
 import { twoPhaseCommit } from '../../models/two-phase-commit/index.js'
+import { suiteOf } from '../../properties/internal.js'
 import {
   type AnyProperty,
   always,
@@ -13,8 +14,7 @@ import {
   leadsTo,
   machineSuite,
   refines,
-} from '../../properties/index.js'
-import { suiteOf } from '../../properties/internal.js'
+} from '../../properties/kinds/index.js'
 import { compareDirectRuns } from './compare.js'
 
 const { role, next, send, choose, protocol } = vocabulary<{

@@ -13,8 +13,8 @@ import {
   storedChoiceOf,
   valuePicker,
 } from '../../kernel/machine-adapter/internal.js'
-import type { AnyProperty } from '../../properties/index.js'
 import { instancesOf, ofMachine } from '../../properties/internal.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { machineStepJudge } from '../judging/steps/index.js'
 import type { RandomSource } from '../walks/schedulers/index.js'
 import {

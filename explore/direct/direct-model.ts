@@ -3,7 +3,7 @@ import { stringifyThrown } from '../../kernel/base/index.js'
 import type { SourceLocation } from '../../kernel/guards/index.js'
 import type { AnyProtocol, Json } from '../../kernel/index.js'
 import { ignoreRejection } from '../../kernel/value/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import type { RandomSource } from '../walks/schedulers/index.js'
 
 /** Chooses the form in which code sees a value: as the model `returned` it, or as searches have `stored` it. */

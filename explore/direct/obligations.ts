@@ -1,6 +1,6 @@
 /** Judges liveness on a direct run that has come to an end. */
 import { isLiveness, isPersistence } from '../../kernel/base/property-kinds/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { AS_RETURNED, type DirectStep } from './direct-model.js'
 
 /** Whether a run that stays in its last state forever violates a liveness property. */

@@ -2,7 +2,7 @@
 import { declarationOf, locationSuffix, type ModelWarning, makeWarning } from '../../kernel/guards/index.js'
 import { type AnyProtocol, modelKind } from '../../kernel/index.js'
 import { findOutsideWrite } from '../../kernel/user-code/source/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { type UnknownVerdict, unknownVerdict } from '../judging/unknown-cause.js'
 
 interface OutsideRead {

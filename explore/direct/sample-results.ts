@@ -4,7 +4,7 @@
  */
 import { isLiveness } from '../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, canonicalText, type Run, System, type SystemOptions } from '../../kernel/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { Judge } from '../judging/judge.js'
 import { seededSource } from '../walks/seeded-source.js'
 import { walk } from '../walks/walk.js'

@@ -16,7 +16,7 @@ import {
   usedByModel,
   usedByProperty,
 } from '../../kernel/user-code/source/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { type UnknownVerdict, unknownVerdict } from '../judging/unknown-cause.js'
 
 /** One mistake in the source, and its consequences. */

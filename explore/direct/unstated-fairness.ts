@@ -6,7 +6,7 @@
 import { isLiveness } from '../../kernel/base/property-kinds/index.js'
 import { declarationOf, locationSuffix } from '../../kernel/guards/index.js'
 import type { MachineSystem } from '../../kernel/machine/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { defaultFairNames } from '../liveness/graph/labels.js'
 
 export interface UnstatedFairness {

@@ -5,7 +5,7 @@
 import seedrandom from 'seedrandom'
 import { expect, test } from 'vitest'
 import { each, oneOf, range, variables } from '../../kernel/machine/index.js'
-import { always, machineSuite } from '../../properties/index.js'
+import { always, machineSuite } from '../../properties/kinds/index.js'
 import { createSearchWorkers } from '../../runner/search/threads.js'
 import { exhaustMachine } from '../../test/searches/machines.js'
 import { TRAIT } from './engine.js'

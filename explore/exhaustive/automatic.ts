@@ -10,7 +10,7 @@ import {
   isStepProperty,
 } from '../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, ModelError } from '../../kernel/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import type { Trace } from '../../traces/index.js'
 import type { ShortestOptions } from '../judging/results.js'
 import { type SearchError, toSearchError } from '../judging/search-error.js'

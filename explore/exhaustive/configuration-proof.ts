@@ -1,8 +1,8 @@
 /** Proves the configurations of the catalogue that no declared search proves, for the list of models. */
 import { isSafety } from '../../kernel/base/property-kinds/index.js'
 import { modelKind } from '../../kernel/index.js'
-import { type AnyProperty, propertiesFor, type Suite } from '../../properties/index.js'
 import { expectationIn, isSampledConfig, isSearchedIn } from '../../properties/internal.js'
+import { type AnyProperty, propertiesFor, type Suite } from '../../properties/kinds/index.js'
 import { exhaustVerdictOf } from './explicit/conclude.js'
 import { searchOf, symbolicSearchOf } from './sound-search.js'
 

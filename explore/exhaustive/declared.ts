@@ -1,7 +1,7 @@
 /** Searches of the configurations that a suite declares as `exhaustive`, and their recorded counts. */
 import { isLiveness, isReachability } from '../../kernel/base/property-kinds/index.js'
-import type { AnyProperty, PlantedBug, Suite } from '../../properties/index.js'
 import { type Exhaustive, exhaustiveProperties, exhaustiveSystem } from '../../properties/internal.js'
+import type { AnyProperty, PlantedBug, Suite } from '../../properties/kinds/index.js'
 import type { Reductions } from './explicit/reduction/index.js'
 import type { SearchReport } from './explicit/search-report.js'
 import { type ProtocolChecker, type ProtocolSearchOptions, protocolChecker } from './model/protocol-instance.js'

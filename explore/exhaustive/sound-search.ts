@@ -3,7 +3,7 @@
 import { isStepProperty } from '../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, ModelError } from '../../kernel/index.js'
 import { InapplicableReduction, ReductionError } from '../../kernel/system/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import type { Trace } from '../../traces/index.js'
 import { CannotRejudge, ModelMismatch } from '../engine/query-log.js'
 import { TRANSITIONS_NOT_STORED } from '../engine/stored-watches.js'

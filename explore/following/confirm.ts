@@ -4,8 +4,8 @@
  */
 import { isLiveness, isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
 import { type AnyView, catchModelError, type Run } from '../../kernel/index.js'
-import type { AnyProperty } from '../../properties/index.js'
 import type { LivenessProperty } from '../../properties/internal.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { settle } from '../../traces/follow/index.js'
 import { systemOf, type Trace, traceKind } from '../../traces/index.js'
 import { embeddings } from '../../traces/shrink/index.js'

@@ -4,7 +4,7 @@
  */
 import { isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
 import type { Run, System } from '../../kernel/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { followSteps, labelsOfTrace, STRICT_MATCHINGS, settle } from '../../traces/follow/index.js'
 import type { Trace } from '../../traces/index.js'
 import { Judge } from '../judging/judge.js'

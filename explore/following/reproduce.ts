@@ -4,8 +4,8 @@
  */
 import { isLiveness, isReachability } from '../../kernel/base/property-kinds/index.js'
 import { type AnyView, catchModelError, ModelError, type Run, type System } from '../../kernel/index.js'
-import type { AnyProperty } from '../../properties/index.js'
 import type { LivenessProperty } from '../../properties/internal.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import {
   type FollowedRun,
   firstUnfollowed,

@@ -5,7 +5,7 @@
  */
 import { isInvariant } from '../../kernel/base/property-kinds/index.js'
 import { catchModelError, ModelError, type State } from '../../kernel/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { mayReadOutsideState } from './held-answers.js'
 import { Judge } from './judge.js'
 

@@ -4,7 +4,7 @@
  */
 import { isInvariant, isStepProperty } from '../../kernel/base/property-kinds/index.js'
 import type { ChosenEvent, Run, State } from '../../kernel/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import type { StepAnswer } from './steps/index.js'
 
 /** The part of a `Judge` that this module needs. */

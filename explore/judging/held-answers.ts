@@ -15,7 +15,7 @@ import {
   viewOf,
 } from '../../kernel/index.js'
 import { observerTable } from '../../kernel/internal.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 
 /** A program's nodes run in sandboxes, which share no object with a property. */
 export const mayReadOutsideState = (system: System, property: AnyProperty): boolean =>

@@ -2,8 +2,8 @@
 import { classifyProperty, isReachability } from '../../kernel/base/property-kinds/index.js'
 import type { Memoised, Run, State, System } from '../../kernel/index.js'
 import { tickEvent } from '../../kernel/system/time/index.js'
-import type { AnyProperty } from '../../properties/index.js'
 import type { AnyStepProperty } from '../../properties/internal.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { isLeap, type LeapEffort, TickByTick } from './tick-by-tick.js'
 
 /** The part of a `Judge` that is needed here. */

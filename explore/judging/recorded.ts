@@ -10,7 +10,7 @@ import {
 } from '../../kernel/base/property-kinds/index.js'
 import { type AnyView, KernelBug, type Run, viewOf } from '../../kernel/index.js'
 import { listedRun } from '../../kernel/internal.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import {
   citedSteps,
   citeStep,

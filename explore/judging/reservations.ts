@@ -1,5 +1,5 @@
 /** The effect on a verdict of what the property has reported about its own answers. */
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import type { Activity } from './coverage/activity.js'
 import { type UnknownVerdict, unknownVerdict } from './unknown-cause.js'
 

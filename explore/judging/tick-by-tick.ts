@@ -11,7 +11,7 @@ import { declarationOf } from '../../kernel/guards/index.js'
 import { EVENT, type Json, kindOf, type State, type System, toJson } from '../../kernel/index.js'
 import { ticksOf } from '../../kernel/system/time/index.js'
 import { constantsIn, usedByModel, usedByProperty } from '../../kernel/user-code/source/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 
 /** Defined in pages, which have no source files. */
 declare const FAULTLINE_PAGE: true | undefined

@@ -12,7 +12,7 @@ import { type Run, replayEnabled, type ScheduledEvent, System } from '../../kern
 import { EVENT_TYPES } from '../../kernel/system/index.js'
 import { rememberSecretsOfProtocol } from '../../kernel/user-code/source/index.js'
 import { describeValue } from '../../kernel/value/index.js'
-import type { AnyProperty, Property } from '../../properties/index.js'
+import type { AnyProperty, Property } from '../../properties/kinds/index.js'
 import { propertyTitle, recordTrace, renderTrace, type Trace, traceProperty } from '../../traces/index.js'
 import { Judge, needsEveryPrefix } from '../judging/judge.js'
 import { explain } from '../judging/recorded.js'

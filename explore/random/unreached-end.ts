@@ -7,7 +7,7 @@
 
 import { findDraw } from '../../kernel/draws/index.js'
 import { catchModelError, ModelError, type Run, replayEnabled, type System } from '../../kernel/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import type { Judge } from '../judging/judge.js'
 import { continueStall, isProvedStall, ProgressProbe, quiescenceGoal, type Stall } from '../liveness/progress/index.js'
 import { generatedDepthOf, Schedules } from '../walks/schedules.js'

@@ -2,8 +2,8 @@
 
 import { declarationOf, locationSuffix } from '../../kernel/guards/index.js'
 import { ModelError, type Run, type State, type System } from '../../kernel/index.js'
-import type { AnyProperty } from '../../properties/index.js'
 import { type AnyScript, lineLocation } from '../../properties/internal.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { explanationFields } from '../../traces/explanation/index.js'
 import { recordTrace, type Trace, traceProperty } from '../../traces/index.js'
 import { withoutStartStep } from '../../traces/machine/index.js'

@@ -4,8 +4,8 @@
  */
 import * as fc from 'fast-check'
 import type { WorkloadJson } from '../../kernel/system/index.js'
-import { propertiesFor } from '../../properties/index.js'
 import { expectationIn } from '../../properties/internal.js'
+import { propertiesFor } from '../../properties/kinds/index.js'
 import { listRemedies } from './config-patches.js'
 import { type CustomPart, validateCustomValue } from './custom-values.js'
 import { fieldArbitrary, smallerIntegers, smallerValues } from './fields.js'

@@ -1,6 +1,6 @@
 /** Changes to a configuration: how two configurations differ, and the remedies that a property declares. */
 import { canonicalText, type Json, toJson } from '../../kernel/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 
 export const isSameValue = (a: unknown, b: unknown): boolean =>
   canonicalText(toJson(a ?? null)) === canonicalText(toJson(b ?? null))

@@ -15,7 +15,7 @@ import {
   usedByModel,
   usedByProperty,
 } from '../../kernel/user-code/source/index.js'
-import type { Suite } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import { type BatchRequest, Sampler } from '../random/sample/sampler.js'
 
 /** A constant up to this needs no world of its own, since every long workload has more operations. */

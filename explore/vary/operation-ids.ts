@@ -6,7 +6,7 @@
  * The `key` of an operation is an id by definition. No other name means anything here.
  */
 import { type AnyProtocol, canonicalText, catchModelError, ModelError, type Run, toJson } from '../../kernel/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { Sampler } from '../random/sample/sampler.js'
 import { fieldOfPath, mapValues, type OperationValue, type Scalar, valuesIn } from './operation-values.js'
 import type { ClientLists } from './workloads.js'

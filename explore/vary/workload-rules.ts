@@ -7,7 +7,7 @@
 import { isHistoryProperty, isSafety } from '../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, isShipped } from '../../kernel/index.js'
 import { baseOf } from '../../kernel/internal.js'
-import type { AnyProperty, Suite } from '../../properties/index.js'
+import type { AnyProperty, Suite } from '../../properties/kinds/index.js'
 import { baseOfProperty } from '../../properties/kinds/origin/index.js'
 import { simplerDeclarationFor } from '../counterexamples/simplification.js'
 import { isDeepEqual } from './json-values.js'

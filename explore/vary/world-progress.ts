@@ -1,7 +1,7 @@
 /** Judges the `finally` and liveness properties of one world after each of its runs, and remembers which it has not decided. */
 import { isLiveness, isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
 import type { Run } from '../../kernel/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import type { Judge } from '../judging/judge.js'
 import { outlooksAfter } from '../liveness/progress/index.js'
 

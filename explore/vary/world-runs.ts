@@ -8,7 +8,7 @@ import { isLiveness, isQuiescenceProperty } from '../../kernel/base/property-kin
 import { type AnyProtocol, catchModelError, ModelError, type Run, type State } from '../../kernel/index.js'
 import { buildCluster } from '../../kernel/system/index.js'
 import { CatchUpError } from '../../kernel/system/time/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { followSteps, labelsOf, settle } from '../../traces/follow/index.js'
 import { embeddedSchedules } from '../../traces/shrink/index.js'
 import { announceRun } from '../judging/coverage/index.js'

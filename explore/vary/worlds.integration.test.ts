@@ -1,6 +1,6 @@
 /** The time of worlds, and the sizes that they take from the constants of a design. */
 import { expect, test } from 'vitest'
-import type { Suite } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import * as archives from '../../test/cli/models/archives.js'
 import * as limits from '../../test/cli/models/limits.js'
 import * as outboxes from '../../test/cli/models/outboxes.js'

@@ -1,7 +1,7 @@
 /** Variants with additions, and named handlers: programs that must type-check, and slips that must not. */
 import { List, Map, Record, type RecordOf, Set } from 'immutable'
 import { type CoordinatorState, decide, twoPhaseCommit } from '../../models/two-phase-commit/model.js'
-import { always, type Property, suite } from '../../properties/index.js'
+import { always, type Property, suite } from '../../properties/kinds/index.js'
 import {
   type Context,
   type NodeId,

@@ -2,7 +2,7 @@
 import { Record, Set } from 'immutable'
 import { expect, test } from 'vitest'
 import { type ProtocolSearchOptions, protocolChecker } from '../../explore/exhaustive/model/protocol-instance.js'
-import { always, sometimes, suite } from '../../properties/index.js'
+import { always, sometimes, suite } from '../../properties/kinds/index.js'
 import { Steered } from '../../test/protocols/runs.js'
 import { formatTrace, parseTrace, recordTrace, replayTrace } from '../../traces/index.js'
 import { type NodeId, type OpId, type ScheduledEvent, System, type ViewOf, vocabulary } from '../index.js'

@@ -1,7 +1,8 @@
 import { Record } from 'immutable'
 import { expect, test } from 'vitest'
 import { becomeLeader, raft } from '../../models/raft/index.js'
-import { catalogue, propertiesOf, suite } from '../../properties/index.js'
+import { catalogue, propertiesOf } from '../../properties/index.js'
+import { suite } from '../../properties/kinds/index.js'
 import { type AnyProtocol, replayEnabled, System, viewOf, vocabulary, vocabularyOf } from '../index.js'
 
 interface Bell {

@@ -1,6 +1,6 @@
 /** Programs that must type-check with exactly the stated types, and programs that must not. */
 import { List, Record, type RecordOf } from 'immutable'
-import { always } from '../../properties/index.js'
+import { always } from '../../properties/kinds/index.js'
 import { type NodeId, type OpId, System, type ViewOf, type VocabularyOf, vocabulary, vocabularyOf } from '../index.js'
 import type { Choice, Effect, StatesOf, Transition } from './vocabulary.js'
 

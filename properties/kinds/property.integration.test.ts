@@ -6,7 +6,7 @@ import { type AnyView, System, viewOf } from '../../kernel/index.js'
 import { raft } from '../../models/raft/index.js'
 import { erased } from '../../test/protocols/minimal.js'
 import { randomRun } from '../../test/protocols/runs.js'
-import { type AnyProperty, always, forEachNode, forEachPair } from '../index.js'
+import { type AnyProperty, always, forEachNode, forEachPair } from './index.js'
 
 interface Server {
   readonly currentTerm: number

@@ -6,7 +6,7 @@ import { runGuarded } from '../../kernel/guards/index.js'
 import { type AnyView, System, viewOf } from '../../kernel/index.js'
 import { counters } from '../../test/protocols/minimal.js'
 import { randomRun } from '../../test/protocols/runs.js'
-import { type AnyProperty, always } from '../index.js'
+import { type AnyProperty, always } from '../kinds/index.js'
 import { derivedFromHistory } from './derived.js'
 import { operationSpans } from './operations.js'
 

@@ -1,6 +1,6 @@
 /** The properties that every suite of an implementation checks. */
 import type { AnyView, NodeId } from '../../kernel/index.js'
-import { always, type Property, sometimes } from '../../properties/index.js'
+import { always, type Property, sometimes } from '../../properties/kinds/index.js'
 import type { HostedState } from './roles/node-state.js'
 
 const hostedStateOf = (view: unknown, id: NodeId): HostedState => (view as AnyView).stateOf(id) as HostedState

@@ -19,7 +19,7 @@ import {
 } from '../../kernel/index.js'
 import { OTHER_TIMER } from '../../kernel/internal.js'
 import { describeValue } from '../../kernel/value/index.js'
-import type { Property } from '../../properties/index.js'
+import type { Property } from '../../properties/kinds/index.js'
 import { expectedFailuresOf } from '../shared/index.js'
 import { driverOf } from './adapters/adapter.js'
 import { agreesWithModel, raisesNoException, takesPart } from './checks.js'

@@ -1,7 +1,7 @@
 /** Decides whether a log is a run of a model: searches for the run, and tests that the mapping could have refused the log. */
 import { checkOptionNames, UsageError } from '../../kernel/base/index.js'
 import { describeValue } from '../../kernel/value/index.js'
-import type { Suite } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import type { LogOptions } from '../../properties/kinds/logs/index.js'
 import { count, withCommas } from '../../traces/render/index.js'
 import { FIELD_NAMES, findFieldProblem, type Line, type Log, mapLog } from './lines.js'

@@ -5,7 +5,7 @@ import { needsEveryPrefix } from '../../explore/judging/index.js'
 import { firstIndexWhere } from '../../kernel/base/index.js'
 import { isHistoryProperty } from '../../kernel/base/property-kinds/index.js'
 import type { State } from '../../kernel/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { Confirmation, type GrowingPart } from './confirm.js'
 import type { LogSpace, PathEntry } from './space.js'
 

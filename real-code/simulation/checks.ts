@@ -1,6 +1,6 @@
 /** The properties that every simulation checks by default. */
 import { type AnyView, type NodeId, VIEW_CONTEXT } from '../../kernel/index.js'
-import { always, finallyHolds, type Property } from '../../properties/index.js'
+import { always, finallyHolds, type Property } from '../../properties/kinds/index.js'
 import { isProgramState, PROGRAMMING_ERROR, type ProgramState, pendingOperationsOf } from './nodes/node-state.js'
 import type { LoadedProgram, NodeContext } from './nodes/program.js'
 import type { SourceLocator } from './nodes/source-locator.js'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { AnyView } from '../../kernel/index.js'
-import { always, finallyHolds } from '../../properties/index.js'
+import { always, finallyHolds } from '../../properties/kinds/index.js'
 import {
   fieldIn,
   observedValues,

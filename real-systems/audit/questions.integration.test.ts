@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { configWith } from '../../kernel/vocabulary/fields.js'
-import { catalogue, propertiesFor } from '../../properties/index.js'
+import { catalogue } from '../../properties/index.js'
+import { propertiesFor } from '../../properties/kinds/index.js'
 import { changedSetup, changesFor, isVersionAtLeast, setupOf, systems } from './index.js'
 
 describe.each(systems.map((system) => ({ system, name: system.name })))('$name', ({ system }) => {

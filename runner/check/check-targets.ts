@@ -4,7 +4,7 @@
  * puts what is likeliest to show a bug before what only a pass needs.
  */
 
-import type { Suite } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import { configName, isGeneral, type Target } from '../loading/targets.js'
 import type { RunProgress } from '../options/types.js'
 import { warn } from '../platform/environment.js'

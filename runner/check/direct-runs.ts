@@ -4,7 +4,7 @@
  * Their report has a *doubt* for each property whose pass cannot be trusted, which the caller turns into `unknown`.
  */
 import { type DirectReport, hasOwnCode } from '../../explore/direct/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { isUntouchedCopy } from '../loading/copies.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
 import type { Target } from '../loading/targets.js'

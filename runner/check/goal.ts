@@ -7,7 +7,7 @@
  */
 import type { PropertyVerdict } from '../../explore/index.js'
 import { isReachability, isScript } from '../../kernel/base/property-kinds/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { expected, type Target } from '../loading/targets.js'
 
 /**

@@ -10,7 +10,7 @@ import type { Activity } from '../../explore/judging/coverage/index.js'
 import type { BudgetName } from '../../kernel/base/events/index.js'
 import type { DiagnosticReport } from '../../kernel/guards/index.js'
 import type { Budgets } from '../../kernel/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 
 /** The fields that the phases and the loop of rounds write. Each comment says what depends on its field. */
 export interface TargetEvidence {

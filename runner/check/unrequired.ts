@@ -7,7 +7,7 @@
  */
 import { isInheritedProperty, isPass, type Unexercised } from '../../explore/verdicts/unexercised/index.js'
 import { isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
-import { propertiesFor, type Suite } from '../../properties/index.js'
+import { propertiesFor, type Suite } from '../../properties/kinds/index.js'
 import { isListedByBase } from '../../properties/kinds/origin/index.js'
 import { propertyTitle } from '../../traces/index.js'
 import { configName } from '../loading/targets.js'

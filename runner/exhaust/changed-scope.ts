@@ -5,7 +5,7 @@
 
 import { PROOF_STATES } from '../../explore/index.js'
 import type { BudgetName } from '../../kernel/base/events/index.js'
-import { propertiesFor } from '../../properties/index.js'
+import { propertiesFor } from '../../properties/kinds/index.js'
 import { allowsWorlds, BEYOND } from '../check/beyond/policy.js'
 import { differsInRuns, differsInWorlds, type Sampling } from '../check/change/index.js'
 import { FAR, RaisableBounds } from '../check/worlds/raised-target.js'

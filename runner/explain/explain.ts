@@ -8,8 +8,8 @@ import {
   type Suspect,
 } from '../../explore/analyses/causes/index.js'
 import { Judge } from '../../explore/index.js'
-import { type AnyProperty, isLiveness, propertiesFor, type Suite } from '../../properties/index.js'
 import { expectationIn, expectedReason, isAssertionsProperty } from '../../properties/internal.js'
+import { type AnyProperty, isLiveness, propertiesFor, type Suite } from '../../properties/kinds/index.js'
 import type { DurableFields, Trace, TraceCode } from '../../traces/index.js'
 import { instrumentedRun, withinWatchdog } from '../check/causes/instrumented-run.js'
 import { findCode } from '../check/causes/trace-code.js'

@@ -2,7 +2,7 @@
 import { runsRealCode } from '../../explore/verdicts/inherited/index.js'
 import { type AnyProtocol, isShipped } from '../../kernel/index.js'
 import { baseOf } from '../../kernel/internal.js'
-import type { Suite } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import { hasSameCode, originalOfCopy } from '../../properties/kinds/origin/index.js'
 
 /** A variant of a variant is one change to the protocol below both. An untouched copy has no base. */

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { fairnessOf } from '../../explore/liveness/graph/index.js'
 import { isLiveness } from '../../kernel/base/property-kinds/index.js'
 import type { AnyProtocol } from '../../kernel/index.js'
-import type { Suite } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import { registerCopies } from './copies.js'
 import { shippedSuite } from './shipped.js'
 

@@ -4,8 +4,8 @@ import { hasPlainPrototype } from '../../kernel/base/index.js'
 import { declarationOf } from '../../kernel/guards/index.js'
 import type { AnyProtocol } from '../../kernel/index.js'
 import type { AnyMachine } from '../../kernel/machine/index.js'
-import { type MachineSuite, machineSuite, type Suite, suite } from '../../properties/index.js'
 import { checkProved, suiteOf, withInheritedRepairs } from '../../properties/internal.js'
+import { type MachineSuite, machineSuite, type Suite, suite } from '../../properties/kinds/index.js'
 
 /** The way from a file's exports to a value. A string is a property, and a number is a position among `values()`. */
 export type ExportPath = readonly (string | number)[]

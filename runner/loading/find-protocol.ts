@@ -1,7 +1,7 @@
 /** Resolves protocol and variant names. */
 import { relative } from 'node:path'
 import { type AnyProtocol, protocolName } from '../../kernel/index.js'
-import type { Suite } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import { UsageError, unknownName } from '../platform/errors.js'
 import { faultlineCommand } from '../platform/shell-command.js'
 import type { Statements } from './statements.js'

@@ -1,6 +1,6 @@
 /** Evaluates a model's files once more, so that their module-level values are as if no handler had run. */
 import { readSourceText } from '../../kernel/user-code/source/index.js'
-import type { Suite } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import { currentHost } from '../host/index.js'
 import { currentEnvironment } from '../platform/environment.js'
 import { findExportedSuites } from './exported-suites.js'

@@ -2,8 +2,8 @@
 import { isLiveness, isReachability } from '../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, isShipped } from '../../kernel/index.js'
 import { addedTimersOf, baseOf } from '../../kernel/internal.js'
-import type { AnyProperty, Suite } from '../../properties/index.js'
 import type { Exhaustive } from '../../properties/internal.js'
+import type { AnyProperty, Suite } from '../../properties/kinds/index.js'
 import { shippedSuite } from './shipped.js'
 
 /** Returns none if the suite declares its own. The base's suite is one of `suites`, or a shipped one. */

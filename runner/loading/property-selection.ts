@@ -1,6 +1,6 @@
 /** The meaning of the option `property`. */
 import { isSafety } from '../../kernel/base/property-kinds/index.js'
-import type { AnyProperty, Suite } from '../../properties/index.js'
+import type { AnyProperty, Suite } from '../../properties/kinds/index.js'
 
 /** Selects every safety property, unless the suite has a property of this name. */
 export const ALL_SAFETY = 'safety'

@@ -4,7 +4,7 @@ import type { HistoryChecker } from '../../checkers/index.js'
 import { judgesWholeHistories, judgingWholeHistories } from '../../checkers/internal.js'
 import { renamesOf } from '../../explore/verdicts/inherited/index.js'
 import { isHistoryProperty } from '../../kernel/base/property-kinds/index.js'
-import type { Suite } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 
 /** A checker knows the operations of its specification by name, and these names are not in the sources that the user edits. */
 export function translateRenamedOperations(copy: Suite, original: Suite): void {

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import { vocabularyOf } from '../../kernel/index.js'
 import { multiLeader } from '../../models/multi-leader/index.js'
-import { type AnyProperty, always, propertiesOf, type Suite, suite } from '../../properties/index.js'
+import { propertiesOf } from '../../properties/index.js'
+import { type AnyProperty, always, type Suite, suite } from '../../properties/kinds/index.js'
 import { hasShippedExpectation } from './shipped-expectations.js'
 
 const { variant, next } = vocabularyOf(multiLeader)

@@ -1,7 +1,7 @@
 /** Tells the expectations that a suite has from the catalogue from those that its author wrote. */
 import { isShipped, modelKind, predicateOf } from '../../kernel/index.js'
-import type { AnyProperty, Suite } from '../../properties/index.js'
 import { ofMachine } from '../../properties/internal.js'
+import type { AnyProperty, Suite } from '../../properties/kinds/index.js'
 import { inheritedFrom, originalsOfProperty } from '../../properties/kinds/origin/index.js'
 import { isInCatalogue } from './copies.js'
 import { shippedSuite } from './shipped.js'

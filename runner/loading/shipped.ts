@@ -1,6 +1,7 @@
 /** Loads built-in suites. Only the requested ones, because the whole catalogue takes longer to load than a small search. */
-import type { Suite } from '../../properties/index.js'
+
 import { suiteOf } from '../../properties/internal.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import { importBuilt } from '../platform/image/index.js'
 import { shippedSuitesNamed } from './model-specifier.js'
 

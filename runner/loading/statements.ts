@@ -5,10 +5,10 @@
 import { isDeepEqual } from '../../explore/vary/index.js'
 import type { AnyProtocol } from '../../kernel/index.js'
 import { withDurableSends, withMaxDelay, withOptions } from '../../kernel/protocol/assumed/index.js'
-import type { AnyProperty, Suite } from '../../properties/index.js'
 import { adaptProperty, ofMachine } from '../../properties/internal.js'
 import { type AllowedWaits, isDeadlockProperty, noDeadlockAllowing } from '../../properties/kinds/deadlock/index.js'
 import { withAcceptedAnomaly } from '../../properties/kinds/giving-up/index.js'
+import type { AnyProperty, Suite } from '../../properties/kinds/index.js'
 import { withProtocol } from '../../properties/kinds/origin/index.js'
 import type { WorldLimits } from '../../properties/kinds/world-limits/index.js'
 

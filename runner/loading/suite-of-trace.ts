@@ -2,7 +2,7 @@
 
 import { toModel } from '../../explore/exhaustive/model/index.js'
 import { declarationOf } from '../../kernel/guards/index.js'
-import type { Suite } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import type { Trace } from '../../traces/index.js'
 
 /**

@@ -7,7 +7,6 @@ import { isScript } from '../../kernel/base/property-kinds/index.js'
 import { formatWarning } from '../../kernel/guards/index.js'
 import { type AnyProtocol, protocolName, settingNames, settingsToFields } from '../../kernel/index.js'
 import type { WorkloadJson } from '../../kernel/system/index.js'
-import { type AnyProperty, propertiesFor, type Suite } from '../../properties/index.js'
 import {
   type AnyScript,
   type Exhaustive,
@@ -25,6 +24,7 @@ import {
   scriptsFor,
   suiteWarnings,
 } from '../../properties/internal.js'
+import { type AnyProperty, propertiesFor, type Suite } from '../../properties/kinds/index.js'
 import { propertyTitle } from '../../traces/index.js'
 import type { TargetFlags } from '../options/across-commands.js'
 import { currentEnvironment } from '../platform/environment.js'

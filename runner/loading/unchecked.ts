@@ -10,7 +10,7 @@ import {
   uniqueWarnings,
 } from '../../kernel/guards/index.js'
 import { type AnyProtocol, protocolName } from '../../kernel/index.js'
-import type { AnyProperty, MachineSuite, Suite } from '../../properties/index.js'
+import type { AnyProperty, MachineSuite, Suite } from '../../properties/kinds/index.js'
 import { realPathOrSelf } from '../platform/file-status.js'
 import type { Declared, LoadRecord } from './declarations.js'
 import type { ExportedModel } from './exported-suites.js'

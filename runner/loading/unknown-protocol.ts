@@ -1,6 +1,6 @@
 /** The error for a name that the catalogue lacks, with the protocols that the user may have meant. */
 import { findTypo } from '../../kernel/base/index.js'
-import type { Suite } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import { UsageError, unknownName } from '../platform/errors.js'
 import { faultlineCommand } from '../platform/shell-command.js'
 import { findAnomaly, findMisspeltAnomaly, findRelatedViolations, type KnownViolation } from './anomalies/index.js'

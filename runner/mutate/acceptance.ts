@@ -1,5 +1,5 @@
 /** Validates the `accepted` entries of a suite, and matches them with survivors and with handlers that were never called. */
-import type { Suite } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import { UsageError } from '../platform/errors.js'
 import type { MutantOutput, UnusedAcceptance } from './result.js'
 

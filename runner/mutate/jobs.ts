@@ -10,7 +10,7 @@ import {
   withModelReplaced,
 } from '../../explore/analyses/mutation/index.js'
 import { catchModelError, ModelError, type SystemOptions } from '../../kernel/index.js'
-import type { Suite } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import type { ProtocolReference } from '../loading/find-protocol.js'
 import { suitesOf } from '../loading/targets.js'
 import { type JobHandler, WorkerLost } from '../workers/executor.js'

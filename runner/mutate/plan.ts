@@ -1,7 +1,7 @@
 /** Resolves the target of `mutate` to one suite and its configurations. */
 import { type Mutant, mutantId } from '../../explore/analyses/mutation/index.js'
 import { implementationOf } from '../../kernel/index.js'
-import { propertiesFor } from '../../properties/index.js'
+import { propertiesFor } from '../../properties/kinds/index.js'
 import { configName, namedTarget, type Target } from '../loading/targets.js'
 import { UsageError } from '../platform/errors.js'
 import { Acceptances } from './acceptance.js'

@@ -2,7 +2,7 @@
  * Finds the properties that no mutant violates. The check of a mutant ends at its first violation, so the properties that
  * are left get further short trials on the mutants that were caught.
  */
-import type { Suite } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import type { MutantCheck, MutationContext } from './mutant-check.js'
 import type { ConfigBaseline } from './original.js'
 import type { UnviolatedProperty } from './result.js'

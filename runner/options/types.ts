@@ -1,6 +1,6 @@
 /** Option types that several functions of `faultline/api` share. */
 import type { Bounds, Faults } from '../../kernel/index.js'
-import type { MachineSuite, Suite } from '../../properties/index.js'
+import type { MachineSuite, Suite } from '../../properties/kinds/index.js'
 
 /** Resolves a global class without naming its type, so that the declarations compile without Node's or the DOM's types. */
 type GlobalInstance<Name extends string> = typeof globalThis extends Record<Name, { prototype: infer T }> ? T : never

@@ -5,7 +5,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { availableParallelism } from 'node:os'
 import { maskWithoutNumbers } from '../../kernel/base/secrets/index.js'
-import type { Suite } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import { WORKERS_MAX } from './address-space.js'
 
 /** A suite that was passed as an object. It replaces the exports of `file`, which is never loaded. */

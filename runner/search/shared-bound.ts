@@ -11,7 +11,7 @@ import { exhaustVerdictOf, type SearchReport } from '../../explore/exhaustive/in
 import { PROOF_STATES } from '../../explore/index.js'
 import { System } from '../../kernel/index.js'
 import { addedTimersOf } from '../../kernel/internal.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import type { Trace } from '../../traces/index.js'
 import { loadWireTarget, type WireTarget } from '../loading/wire-target.js'
 import type { Answers } from '../workers/messages.js'

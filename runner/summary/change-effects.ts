@@ -1,5 +1,5 @@
 /** Says where a result tested only the base of a variant or an edited copy, and what would test the change. */
-import { propertiesFor } from '../../properties/index.js'
+import { propertiesFor } from '../../properties/kinds/index.js'
 import { count } from '../../traces/render/index.js'
 import type { ChangeEffect, UntestedChange } from './change-result.js'
 import type { TargetResult } from './target-result.js'

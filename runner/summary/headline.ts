@@ -1,7 +1,7 @@
 /** Puts a summary into words, which the terminal and the pages share. */
 
 import { listText } from '../../kernel/base/index.js'
-import { isLiveness } from '../../properties/index.js'
+import { isLiveness } from '../../properties/kinds/index.js'
 import { count } from '../../traces/render/index.js'
 import { absentViolationsText } from './absent-violations.js'
 import { effectNotes } from './change-effects.js'

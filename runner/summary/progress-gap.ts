@@ -1,8 +1,8 @@
 /** Finds the configurations in which a design could pass by doing nothing, because no property judges its progress. */
 import { requiresProgress } from '../../kernel/base/property-kinds/index.js'
-import { propertiesFor } from '../../properties/index.js'
 import { exhaustiveProperties } from '../../properties/internal.js'
 import { isDeadlockProperty } from '../../properties/kinds/deadlock/index.js'
+import { propertiesFor } from '../../properties/kinds/index.js'
 import { isAcceptedAt } from '../loading/accepted.js'
 import type { Target } from '../loading/targets.js'
 

@@ -3,7 +3,7 @@
  * checked, so every report must name it. `assumptions.ts` has the same table for the settings of a cluster.
  */
 import { isShipped } from '../../kernel/index.js'
-import type { Suite } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import { findTitle, propertyTitle } from '../../traces/index.js'
 import { isAcceptedAt } from '../loading/accepted.js'
 import { isUntouchedCopy } from '../loading/copies.js'

@@ -3,7 +3,7 @@ import { Record } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import { always, finallyHolds, type RemedyOptions, sometimes, suite, type ViewOf, vocabulary } from '../../index.js'
-import { eventually, type Property } from '../../properties/index.js'
+import { eventually, type Property } from '../../properties/kinds/index.js'
 import { adviseAll, restoreSetting } from '../../runner/check/counterexamples/advice-worker.js'
 
 interface Config {

@@ -1,6 +1,6 @@
 /** Checks a suite object in this thread, for tests that read the outcomes of a check, or watch its jobs. */
 import { protocolName } from '../../kernel/index.js'
-import type { Suite } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import {
   CHECK_OPTIONS,
   type CheckFlags,

@@ -3,7 +3,7 @@ import { Map } from 'immutable'
 import { expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import { anyValue, variables } from '../../kernel/machine/index.js'
-import { always, machineSuite } from '../../properties/index.js'
+import { always, machineSuite } from '../../properties/kinds/index.js'
 
 interface Variables {
   readonly stamps: Map<number, number>

@@ -6,16 +6,16 @@ import { exhaust } from '../../api/exhaust.js'
 import { mutate } from '../../api/mutate.js'
 import { type ViewOf, vocabulary, vocabularyOf } from '../../kernel/index.js'
 import { wrapAllHandlers } from '../../kernel/internal.js'
+import { catalogue } from '../../properties/index.js'
 import {
   always,
-  catalogue,
   finallyHolds,
   propertiesFor,
   type Suite,
   script,
   sometimes,
   suite,
-} from '../../properties/index.js'
+} from '../../properties/kinds/index.js'
 import { oneIn, splitCases } from '../harness/long-cases.js'
 import { lastLineOf } from './last-line.js'
 

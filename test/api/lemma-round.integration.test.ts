@@ -3,7 +3,7 @@ import { Record } from 'immutable'
 import { expect, test } from 'vitest'
 import { check } from '../../api/index.js'
 import { vocabulary } from '../../kernel/index.js'
-import { always, suite } from '../../properties/index.js'
+import { always, suite } from '../../properties/kinds/index.js'
 import { lemmaReport } from '../../runner/summary/index.js'
 import { summaryFor } from './last-line.js'
 

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { check } from '../../api/check.js'
 import { exhaust } from '../../api/exhaust.js'
 import { type ViewOf, vocabulary } from '../../kernel/index.js'
-import { always, type Property, type Suite, sometimes, suite } from '../../properties/index.js'
+import { always, type Property, type Suite, sometimes, suite } from '../../properties/kinds/index.js'
 
 const { role, next, complete, protocol, variant } = vocabulary<{ role: 'server'; operation: { f: 'add' } }>()
 const Server = Record({ total: 0 })

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import { always, type ModelError, sometimes, suite, vocabulary } from '../../index.js'
 import { ANY, each, type MachineView, oneOf, subsetOf, variables } from '../../kernel/machine/index.js'
-import { eventually, machineSuite } from '../../properties/index.js'
+import { eventually, machineSuite } from '../../properties/kinds/index.js'
 
 const LINES = readFileSync(new URL(import.meta.url), 'utf8').split('\n')
 const COMMON = { database: false } as const

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import { always, suite, type ViewOf, vocabulary } from '../../index.js'
 import { type MachineView, oneOf, variables } from '../../kernel/machine/index.js'
-import { machineSuite } from '../../properties/index.js'
+import { machineSuite } from '../../properties/kinds/index.js'
 
 const { role, next, complete, protocol } = vocabulary<{ role: 'server'; operation: { f: 'add' } }>()
 const Server = Record({ total: 0 })

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { exhaust } from '../../api/exhaust.js'
 import { markShipped, predicateOf, System, type ViewOf, vocabulary } from '../../kernel/index.js'
 import { raft } from '../../models/raft/index.js'
-import { always, suite } from '../../properties/index.js'
+import { always, suite } from '../../properties/kinds/index.js'
 
 const { role, next, complete, protocol, variant } = vocabulary<{ role: 'server'; operation: { f: 'add' } }>()
 const Server = Record({ total: 0, note: '' })

@@ -15,7 +15,7 @@ import {
   type Suite,
   sometimes,
   suite,
-} from '../../properties/index.js'
+} from '../../properties/kinds/index.js'
 
 const { role, next, complete, protocol, variant } = vocabulary<{ role: 'server'; operation: { f: 'add' } }>()
 const Server = Record({ total: 0, note: 'kept' as string | null })

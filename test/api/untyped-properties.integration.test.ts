@@ -3,7 +3,7 @@ import { Record } from 'immutable'
 import { expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import { always, everyStep, history, suite, vocabulary } from '../../index.js'
-import { forEachNode, neverDecreases, writtenOnce } from '../../properties/index.js'
+import { forEachNode, neverDecreases, writtenOnce } from '../../properties/kinds/index.js'
 import type { Untyped } from '../steps/reference.js'
 
 const { role, next, complete, protocol } = vocabulary<{ role: 'server'; operation: { f: 'add' } }>()

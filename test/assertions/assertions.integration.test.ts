@@ -16,7 +16,7 @@ import {
   vocabulary,
 } from '../../index.js'
 import { oneOf, range, variables } from '../../kernel/machine/index.js'
-import { eventually, machineSuite } from '../../properties/index.js'
+import { eventually, machineSuite } from '../../properties/kinds/index.js'
 import { CHECK_OPTIONS, runCheck } from '../../runner/check/index.js'
 import type { CheckFlags } from '../../runner/check/options.js'
 import { shardFindingsOf } from '../../runner/check/phases/shards.js'

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import { always, assert, suite, type ViewOf, vocabulary } from '../../index.js'
 import { oneOf, variables } from '../../kernel/machine/index.js'
-import { machineSuite } from '../../properties/index.js'
+import { machineSuite } from '../../properties/kinds/index.js'
 
 const { role, next, send, protocol } = vocabulary<{ role: 'node'; config: object; message: { type: 'ping' } }>()
 const Counter = Record({ count: 0 })

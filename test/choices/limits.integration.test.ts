@@ -5,7 +5,7 @@ import { machineChecker } from '../../explore/exhaustive/model/machine-instance.
 import { System } from '../../kernel/index.js'
 import { between, choose, range } from '../../kernel/machine/index.js'
 import { protocolOf } from '../../kernel/machine-adapter/internal.js'
-import { always, eventually, refines, sometimes } from '../../properties/index.js'
+import { always, eventually, refines, sometimes } from '../../properties/kinds/index.js'
 import { firstUnfollowed, followSteps, labelsOfTrace } from '../../traces/follow/index.js'
 import { traceOfMachine } from '../../traces/machine/index.js'
 import { counterexampleOf, HUGE, type Pair, type PairActions, pairMachine, pairSuite } from './machines.js'

@@ -2,7 +2,7 @@
 import { buildCounterexample, Sampler } from '../../explore/index.js'
 import { anyValue, type MachineView, variables } from '../../kernel/machine/index.js'
 import type { ActionStep } from '../../kernel/machine/machine.js'
-import { type MachineSuite, machineSuite, type Property } from '../../properties/index.js'
+import { type MachineSuite, machineSuite, type Property } from '../../properties/kinds/index.js'
 import { suiteOf } from '../../properties/kinds/machine-protocol.js'
 import { machineTraceOf } from '../../traces/machine/index.js'
 

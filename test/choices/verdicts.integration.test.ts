@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { check, exhaust, replay } from '../../api/index.js'
 import { assert } from '../../index.js'
 import { between, choose } from '../../kernel/machine/index.js'
-import { always, eventually, everyStep, leadsTo, script, sometimes } from '../../properties/index.js'
+import { always, eventually, everyStep, leadsTo, script, sometimes } from '../../properties/kinds/index.js'
 import { HUGE, type Pair, type PairActions, pairSuite } from './machines.js'
 
 const BRIEF = { runs: 20, depth: 8, states: 2_000, guided: 200, database: false, seed: 1 } as const

@@ -3,7 +3,7 @@ import { List, Record, Set } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import { check, exhaust, replay } from '../../api/index.js'
 import { type ViewOf, vocabulary } from '../../kernel/index.js'
-import { always, sometimes, suite } from '../../properties/index.js'
+import { always, sometimes, suite } from '../../properties/kinds/index.js'
 import { formatTrace, parseTrace, type Trace } from '../../traces/index.js'
 
 const DAY_MS = 86_400_000

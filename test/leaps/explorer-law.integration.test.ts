@@ -4,7 +4,7 @@ import { replay } from '../../api/index.js'
 import { settingOfTrace, stepperOf } from '../../explore/analyses/stepper/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import type { ScheduledEvent } from '../../kernel/index.js'
-import { type AnyProperty, type Suite, suite } from '../../properties/index.js'
+import { type AnyProperty, type Suite, suite } from '../../properties/kinds/index.js'
 import { parseTrace, recordTrace, traceProperty } from '../../traces/index.js'
 import { acquire, LEAPING, leaseServer, runOf, TICKING, TIMED_PROPERTIES, TTL } from './models.js'
 

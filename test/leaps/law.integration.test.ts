@@ -8,7 +8,7 @@ import { buildWitness, Judge, shrunkTrace } from '../../explore/index.js'
 import { checkedTrace, explain } from '../../explore/judging/recorded.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { catchModelError, type ModelError, type Run, replayEnabled, type ScheduledEvent } from '../../kernel/index.js'
-import { type AnyProperty, script, suite } from '../../properties/index.js'
+import { type AnyProperty, script, suite } from '../../properties/kinds/index.js'
 import { type ExportName, exportNames, exportTrace } from '../../traces/export/index.js'
 import {
   describeModelError,

@@ -3,7 +3,7 @@ import { Record } from 'immutable'
 import { expect, test } from 'vitest'
 import { check } from '../../api/index.js'
 import { type Faults, type ViewOf, vocabulary } from '../../kernel/index.js'
-import { always, suite } from '../../properties/index.js'
+import { always, suite } from '../../properties/kinds/index.js'
 
 const { role, next, send, setTimer, protocol } = vocabulary<{
   role: 'owner' | 'reader'

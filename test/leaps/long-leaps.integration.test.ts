@@ -4,7 +4,7 @@ import { check, exhaust } from '../../api/index.js'
 import { searchOf } from '../../explore/exhaustive/index.js'
 import { Judge } from '../../explore/index.js'
 import { anyValue, variables } from '../../kernel/machine/index.js'
-import { type AnyProperty, always, everyStep, refines, suite } from '../../properties/index.js'
+import { type AnyProperty, always, everyStep, refines, suite } from '../../properties/kinds/index.js'
 import type { Trace } from '../../traces/index.js'
 import { acquire, type LeaseView, leaseServer, refinesTickingLease, runOf } from './models.js'
 

@@ -12,7 +12,7 @@ import {
   vocabulary,
 } from '../../kernel/index.js'
 import { withMaxDelay } from '../../kernel/protocol/assumed/index.js'
-import { always, eventually, finallyHolds, script, suite } from '../../properties/index.js'
+import { always, eventually, finallyHolds, script, suite } from '../../properties/kinds/index.js'
 import { erased } from '../protocols/minimal.js'
 
 const { role, next, send, setTimer, protocol, variant } = vocabulary<{

@@ -2,7 +2,7 @@
 import { Record } from 'immutable'
 import { type Run, replayExactly, type ScheduledEvent, System, type ViewOf, vocabulary } from '../../kernel/index.js'
 import { anyValue, variables } from '../../kernel/machine/index.js'
-import { type AnyProperty, always, everyStep, refines, sometimes } from '../../properties/index.js'
+import { type AnyProperty, always, everyStep, refines, sometimes } from '../../properties/kinds/index.js'
 
 export const TTL = 20
 /** The tick in the middle of the first lease. */

@@ -61,8 +61,9 @@ test('the check of a small model loads no shipped model, no leaf and no history 
   const { run, modules, loadedBytes } = project({ 'payments.ts': PAYMENTS })
   expect((await run('check payments.ts')).code).toBe(1)
   expect(modules()).toContain('explore/walks/walk.ts')
-  const unused = /^(models|properties\/suites|checkers\/(isolation|linearizability))\/|\/(sandbox|settings|databases)\//
-  expect(modules().filter((path) => unused.test(path))).toEqual([])
+  expect(modules().filter((path) => /^(models|properties\/suites|checkers\/linearizability)\//.test(path))).toEqual([])
+  // The command table declares the options of a leaf's commands.
+  expect(modules().filter((path) => /^(real-code|real-systems|sharding)\//.test(path))).toEqual([])
   expect(loadedBytes()).toBeLessThan(4_000_000)
 })
 

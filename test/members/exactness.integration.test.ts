@@ -4,8 +4,8 @@ import { expect, test } from 'vitest'
 import { searchOf } from '../../explore/exhaustive/index.js'
 import { resolveWarnings } from '../../kernel/guards/index.js'
 import { anyValue, range, variables } from '../../kernel/machine/index.js'
-import { always, machineSuite } from '../../properties/index.js'
 import { suiteOf } from '../../properties/internal.js'
+import { always, machineSuite } from '../../properties/kinds/index.js'
 
 const SPREAD = { encoding: { votes: { kind: 'set', words: 1, width: 1, scans: true } }, reviewAfter: Infinity } as const
 

@@ -3,7 +3,7 @@ import * as fc from 'fast-check'
 import { List, Map, Record, Set } from 'immutable'
 import { anyValue, choose, each, range, variables } from '../../kernel/machine/index.js'
 import type { Encoding } from '../../kernel/machine/members/index.js'
-import { always, everyStep, leadsTo, machineSuite, sometimes } from '../../properties/index.js'
+import { always, everyStep, leadsTo, machineSuite, sometimes } from '../../properties/kinds/index.js'
 
 const NODES = ['a', 'b', 'c']
 /** `Aa` and `BB` have the same hash, so the order of such messages depends on the others. */

@@ -7,8 +7,8 @@ import type { ModelCheckerOptions } from '../../explore/exhaustive/explicit/mode
 import { type Checkpoint, searchOf } from '../../explore/exhaustive/index.js'
 import { resolveWarnings } from '../../kernel/guards/index.js'
 import { anyValue, choose, each, variables } from '../../kernel/machine/index.js'
-import { always, everyStep, leadsTo, machineSuite } from '../../properties/index.js'
 import { suiteOf } from '../../properties/internal.js'
+import { always, everyStep, leadsTo, machineSuite } from '../../properties/kinds/index.js'
 import { createSearchWorkers } from '../../runner/search/threads.js'
 import { comparableResult, copyCheckpoint } from '../searches/checkpoints.js'
 

@@ -19,7 +19,7 @@ import {
   subsetOf,
   variables,
 } from '../../kernel/machine/index.js'
-import { type MachineSuite, machineSuite, noDeadlock } from '../../properties/index.js'
+import { type MachineSuite, machineSuite, noDeadlock } from '../../properties/kinds/index.js'
 import { exhaustMachine } from '../searches/machines.js'
 
 const Cell = Record({ value: 0 })

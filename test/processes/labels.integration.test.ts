@@ -4,7 +4,7 @@ import { checkComparedLabels } from '../../explore/direct/compared-labels.js'
 import { codeOfMachine } from '../../explore/direct/source-doubts.js'
 import { always } from '../../index.js'
 import { type Func, MachineSystem, oneOf, range, variables } from '../../kernel/machine/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 
 const { machine, sequence } = variables((_: { isChecked: boolean }) => ({ n: oneOf(0, 1) }))
 const base = {

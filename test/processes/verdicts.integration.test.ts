@@ -4,8 +4,8 @@ import { drawTrace, exhaust } from '../../api/index.js'
 import { testSuite } from '../../api/vitest.js'
 import { always, assert, eventually, leadsTo, script } from '../../index.js'
 import { choose, oneOf, range, subsetOf, variables } from '../../kernel/machine/index.js'
-import { type MachineSuite, machineSuite, refines } from '../../properties/index.js'
 import type { Fairness } from '../../properties/internal.js'
+import { type MachineSuite, machineSuite, refines } from '../../properties/kinds/index.js'
 import { exhaustMachine } from '../searches/machines.js'
 
 const { machine, sequence } = variables(() => ({ n: oneOf(...range(0, 3)), votes: subsetOf(['a']) }))

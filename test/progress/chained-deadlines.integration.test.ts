@@ -3,7 +3,7 @@ import { List, Record } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import { exhaust } from '../../api/index.js'
 import { type ViewOf, vocabulary } from '../../kernel/index.js'
-import { always, suite } from '../../properties/index.js'
+import { always, suite } from '../../properties/kinds/index.js'
 
 describe('a key rotation, in which each deadline counts from the one before', () => {
   const [ROTATION, TOKEN_LIFE, CACHE_LIFE] = [604_800, 3_600, 600]

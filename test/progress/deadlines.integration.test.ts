@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { check, exhaust, replay } from '../../api/index.js'
 import { stallTrace } from '../../explore/liveness/progress/index.js'
 import { type AnyProtocol, replayEnabled, System, type ViewOf, vocabulary } from '../../kernel/index.js'
-import { type AnyProperty, finallyHolds, suite } from '../../properties/index.js'
+import { type AnyProperty, finallyHolds, suite } from '../../properties/kinds/index.js'
 import { formatTrace, parseTrace, recordTrace } from '../../traces/index.js'
 
 const { role, next, send, setTimer, complete, protocol } = vocabulary<{

@@ -6,7 +6,7 @@ import { searchOf, symbolicSearchOf } from '../../explore/exhaustive/sound-searc
 import { Sampler } from '../../explore/index.js'
 import { guidedSearch } from '../../explore/random/guided/index.js'
 import { type ViewOf, vocabulary } from '../../kernel/index.js'
-import { type AnyProperty, finallyHolds } from '../../properties/index.js'
+import { type AnyProperty, finallyHolds } from '../../properties/kinds/index.js'
 import { erased } from '../protocols/minimal.js'
 
 type Bug = 'none' | 'silent' | 'retries-forever'

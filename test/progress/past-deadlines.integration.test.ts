@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { check, exhaust, replay } from '../../api/index.js'
 import { type ViewOf, vocabulary } from '../../kernel/index.js'
 import { assert } from '../../kernel/vocabulary/assertions/index.js'
-import { always, finallyHolds, suite } from '../../properties/index.js'
+import { always, finallyHolds, suite } from '../../properties/kinds/index.js'
 import { formatTrace, parseTrace, type Trace } from '../../traces/index.js'
 import { lastLineOf } from '../api/last-line.js'
 

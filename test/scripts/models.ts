@@ -2,7 +2,7 @@
 import { List, Record, Set } from 'immutable'
 import { type Network, type ViewOf, vocabulary } from '../../kernel/index.js'
 import { each, type MachineView, oneOf, range, variables } from '../../kernel/machine/index.js'
-import { always } from '../../properties/index.js'
+import { always } from '../../properties/kinds/index.js'
 
 interface Payments {
   role: 'shop' | 'bank'

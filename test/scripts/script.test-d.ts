@@ -1,6 +1,6 @@
 /** The types of the lines of a script. */
 import { test } from 'vitest'
-import { machineSuite, script, suite } from '../../properties/index.js'
+import { machineSuite, script, suite } from '../../properties/kinds/index.js'
 import { type House, house, payments, type View } from './models.js'
 
 test('the lines of a protocol are typed by its view, also without an annotation', () => {

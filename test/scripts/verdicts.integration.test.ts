@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { check, exhaust, replay } from '../../api/index.js'
 import { assert } from '../../index.js'
-import { always, machineSuite, script, sometimes, suite } from '../../properties/index.js'
+import { always, machineSuite, script, sometimes, suite } from '../../properties/kinds/index.js'
 import { lastLineOf } from '../api/last-line.js'
 import { alwaysCharging, chargedAtMost, charges, type House, house, payments, type View } from './models.js'
 

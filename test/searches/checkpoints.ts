@@ -2,7 +2,7 @@
 
 import type { Checkpoint, searchOf } from '../../explore/exhaustive/index.js'
 import { isReachability } from '../../kernel/base/property-kinds/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 
 /** Copies a checkpoint, whose image otherwise aliases the engine's memory. */
 export const copyCheckpoint = ({ image, ...rest }: Checkpoint): Checkpoint => ({

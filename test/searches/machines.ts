@@ -3,7 +3,7 @@
 import { type ExhaustVerdict, exhaustVerdictOf } from '../../explore/exhaustive/explicit/conclude.js'
 import { type MachineCheckerOptions, machineChecker } from '../../explore/exhaustive/model/machine-instance.js'
 import { markShipped } from '../../kernel/base/shipped.js'
-import type { AnyProperty, MachineProperty, MachineSuite } from '../../properties/index.js'
+import type { AnyProperty, MachineProperty, MachineSuite } from '../../properties/kinds/index.js'
 import { machinePropertiesFor } from '../../properties/kinds/machine-suite.js'
 import { type MachineTraceFile, machineTraceOf } from '../../traces/machine/index.js'
 

@@ -7,7 +7,7 @@ import { PropertyFindings, Sampler } from '../../explore/index.js'
 import { guidedSearch } from '../../explore/random/guided/index.js'
 import { factsOfRuns, Ledger } from '../../explore/verdicts/ledger/index.js'
 import { type AnyProtocol, type OpId, vocabulary } from '../../kernel/index.js'
-import { type AnyProperty, history } from '../../properties/index.js'
+import { type AnyProperty, history } from '../../properties/kinds/index.js'
 import { runSymbolic } from '../searches/symbolic.js'
 
 type Step = readonly ['r' | 'w', 'x', number | null]

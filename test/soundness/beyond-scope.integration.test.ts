@@ -5,7 +5,8 @@ import { ScenarioSpace, WorldChecker, type WorldResult } from '../../explore/var
 import { isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
 import { type ViewOf, vocabulary, vocabularyOf } from '../../kernel/index.js'
 import { twoPhaseCommit } from '../../models/two-phase-commit/index.js'
-import { always, propertiesOf, type Suite, suite } from '../../properties/index.js'
+import { propertiesOf } from '../../properties/index.js'
+import { always, type Suite, suite } from '../../properties/kinds/index.js'
 import type { WithComparedSteps } from '../../runner/check/change/compared-steps.js'
 import { checkInProcess, type JobWatch } from '../api/check-in-process.js'
 

@@ -3,7 +3,7 @@ import { Record } from 'immutable'
 import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import { vocabulary } from '../../kernel/index.js'
-import { always, suite } from '../../properties/index.js'
+import { always, suite } from '../../properties/kinds/index.js'
 
 const { role, next, setTimer, protocol } = vocabulary<{ role: 'counter'; timer: 'up' | 'reset' }>()
 const Counter = Record({ count: 0 })

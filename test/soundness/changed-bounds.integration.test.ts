@@ -3,7 +3,7 @@ import { Record } from 'immutable'
 import { expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import { type ViewOf, vocabulary } from '../../kernel/index.js'
-import { always, suite } from '../../properties/index.js'
+import { always, suite } from '../../properties/kinds/index.js'
 
 const { role, next, setTimer, protocol, variant } = vocabulary<{ role: 'sender'; timer: 'retry'; config: object }>()
 const Sender = Record({ attempts: 0, key: 0 })

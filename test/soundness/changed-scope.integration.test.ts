@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { type ExhaustOptions, exhaust } from '../../api/index.js'
-import { always, suite } from '../../properties/index.js'
+import { always, suite } from '../../properties/kinds/index.js'
 import { base, keepsAcknowledged, storedValueOf, type View, words } from './one-put.js'
 
 const { variant, next, send } = words

@@ -3,7 +3,7 @@ import { Record } from 'immutable'
 import { expect, test } from 'vitest'
 import { exhaust } from '../../api/exhaust.js'
 import { type ViewOf, vocabulary } from '../../kernel/index.js'
-import { always, suite } from '../../properties/index.js'
+import { always, suite } from '../../properties/kinds/index.js'
 
 const { role, next, send, protocol, variant } = vocabulary<{
   role: 'shop' | 'bank'

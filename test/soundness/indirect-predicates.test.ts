@@ -1,7 +1,7 @@
 /** A slip is found however its predicate reaches the property, and is charged to that property alone. */
 import { expect, test } from 'vitest'
 import { findConstantTests } from '../../kernel/user-code/source/index.js'
-import { always } from '../../properties/index.js'
+import { always } from '../../properties/kinds/index.js'
 
 type Test = (rows: number[]) => boolean
 

@@ -19,7 +19,7 @@ import {
 import { longestDelayOf } from '../../kernel/run/longest-delay/index.js'
 import { isEnabled } from '../../kernel/system/index.js'
 import { tickEvent } from '../../kernel/system/time/index.js'
-import { always } from '../../properties/index.js'
+import { always } from '../../properties/kinds/index.js'
 import { erased } from '../protocols/minimal.js'
 import { breadthFirst, decoded, sorted, successorsOf } from '../reference/breadth-first.js'
 import { Reference } from '../reference/implementation.js'

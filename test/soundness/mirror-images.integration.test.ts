@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { check } from '../../api/index.js'
 import { type ViewOf, vocabularyOf } from '../../kernel/index.js'
-import { always, suite } from '../../properties/index.js'
+import { always, suite } from '../../properties/kinds/index.js'
 import { type ToyState, toy, toyWords } from '../protocols/minimal.js'
 
 const { next } = toyWords

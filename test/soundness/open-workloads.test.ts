@@ -11,7 +11,7 @@ import { OperationPairs } from '../../explore/verdicts/inherited/operation-pairs
 import { schedules } from '../../explore/walks/schedules.js'
 import { anyTransaction, type Run, replayExactly, System } from '../../kernel/index.js'
 import { guardOpenEntries } from '../../kernel/system/workload/index.js'
-import { suite } from '../../properties/index.js'
+import { suite } from '../../properties/kinds/index.js'
 import { parseTrace } from '../../traces/index.js'
 import { erased, toy, toyWords } from '../protocols/minimal.js'
 import { runDetails } from '../searches/run-details.js'

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { check, exhaust, replay } from '../../api/index.js'
 import { type AnyView, System, vocabulary } from '../../kernel/index.js'
 import { oneOf, variables } from '../../kernel/machine/index.js'
-import { always, finallyHolds, machineSuite, suite } from '../../properties/index.js'
+import { always, finallyHolds, machineSuite, suite } from '../../properties/kinds/index.js'
 import { erased, type ToyOptions, ToyState, toy, toyWords } from '../protocols/minimal.js'
 import { Steered } from '../protocols/runs.js'
 

@@ -16,9 +16,9 @@ import {
 } from '../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, type AnyView, catchModelError, vocabulary } from '../../kernel/index.js'
 import { oneOf, range, variables } from '../../kernel/machine/index.js'
-import type { AnyProperty } from '../../properties/index.js'
 import * as kinds from '../../properties/index.js'
 import { suiteOf } from '../../properties/internal.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import type { MachineProperty } from '../../properties/kinds/machine-suite.js'
 import { runSymbolic } from '../searches/symbolic.js'
 

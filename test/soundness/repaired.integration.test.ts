@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import { propertyTestName } from '../../api/vitest-names.js'
 import type { ViewOf } from '../../kernel/index.js'
-import { always, type Suite, suite } from '../../properties/index.js'
+import { always, type Suite, suite } from '../../properties/kinds/index.js'
 import { ToyState, toy, toyWords } from '../protocols/minimal.js'
 import { base, keepsAcknowledged, storedValueOf, type View, words } from './one-put.js'
 

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import { vocabulary } from '../../kernel/index.js'
 import { each, oneOf, range, variables } from '../../kernel/machine/index.js'
-import { always, eventually, machineSuite, sometimes, suite } from '../../properties/index.js'
+import { always, eventually, machineSuite, sometimes, suite } from '../../properties/kinds/index.js'
 import { simulateSource } from '../../real-code/test/simulation/inline-program.js'
 
 const KEYS = ['a', 'b', 'c', 'd']

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../api/index.js'
 import { isQuiescent, type ViewOf } from '../../kernel/index.js'
-import { finallyHolds, suite } from '../../properties/index.js'
+import { finallyHolds, suite } from '../../properties/kinds/index.js'
 import { type ToyOptions, ToyState, toy, toyWords } from '../protocols/minimal.js'
 import { Steered } from '../protocols/runs.js'
 

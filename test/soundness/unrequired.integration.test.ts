@@ -3,7 +3,7 @@ import { Record } from 'immutable'
 import { expect, test } from 'vitest'
 import { check } from '../../api/index.js'
 import { type ViewOf, vocabulary } from '../../kernel/index.js'
-import { always, leadsTo, suite } from '../../properties/index.js'
+import { always, leadsTo, suite } from '../../properties/kinds/index.js'
 
 const { role, next, setTimer, protocol, variant } = vocabulary<{
   role: 'worker'

@@ -8,7 +8,7 @@ import { progressGoal } from '../../explore/liveness/progress/goal.js'
 import { ProgressProbe } from '../../explore/liveness/progress/probe.js'
 import { type AnyProtocol, type AnyView, System, type ViewOf, vocabulary } from '../../kernel/index.js'
 import { between, choose, MachineSystem } from '../../kernel/machine/index.js'
-import { type AnyProperty, eventually, finallyHolds, suite } from '../../properties/index.js'
+import { type AnyProperty, eventually, finallyHolds, suite } from '../../properties/kinds/index.js'
 import { searchSimulation, simulateSource } from '../../real-code/test/simulation/inline-program.js'
 import { HUGE, type Pair, type PairActions, pairMachine } from '../choices/machines.js'
 

@@ -18,7 +18,7 @@ import {
   leadsTo,
   machineSuite,
   suite,
-} from '../../properties/index.js'
+} from '../../properties/kinds/index.js'
 import { simulateSource } from '../../real-code/test/simulation/inline-program.js'
 import { HUGE, type Pair, type PairActions, pairMachine, pairSuite } from '../choices/machines.js'
 import { stopAfter } from '../searches/symbolic.js'

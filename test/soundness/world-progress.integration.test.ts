@@ -2,7 +2,7 @@
 import { Record } from 'immutable'
 import { expect, test } from 'vitest'
 import { type ViewOf, vocabulary } from '../../kernel/index.js'
-import { finallyHolds, suite } from '../../properties/index.js'
+import { finallyHolds, suite } from '../../properties/kinds/index.js'
 import { failedWorldText, undecidedInWorldsTexts, unknownWorldTexts } from '../../runner/check/wording/index.js'
 import { WorkerLost } from '../../runner/workers/executor.js'
 import { checkInProcess, type JobWatch } from '../api/check-in-process.js'

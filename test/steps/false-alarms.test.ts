@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { searchOf } from '../../explore/exhaustive/index.js'
 import { type ViewOf, vocabulary } from '../../kernel/index.js'
 import { anyValue, each, variables } from '../../kernel/machine/index.js'
-import { everyStep, neverDecreases, refines, writtenOnce } from '../../properties/index.js'
+import { everyStep, neverDecreases, refines, writtenOnce } from '../../properties/kinds/index.js'
 import { erased } from '../protocols/minimal.js'
 import type { Untyped } from './reference.js'
 

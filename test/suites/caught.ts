@@ -2,7 +2,7 @@
 import { expect } from 'vitest'
 import { searchOf } from '../../explore/exhaustive/index.js'
 import type { AnyProtocol } from '../../kernel/index.js'
-import { expectationOf, propertiesFor, type Suite } from '../../properties/index.js'
+import { expectationOf, propertiesFor, type Suite } from '../../properties/kinds/index.js'
 
 /** A tenth of the states that a default `check` searches. */
 const STATES = 20_000

@@ -2,8 +2,8 @@
 import { protocolChecker } from '../../explore/exhaustive/model/protocol-instance.js'
 import { isSafety } from '../../kernel/base/property-kinds/index.js'
 import type { AnyProtocol } from '../../kernel/index.js'
-import { propertiesFor, type Suite } from '../../properties/index.js'
 import { expectationIn } from '../../properties/internal.js'
+import { propertiesFor, type Suite } from '../../properties/kinds/index.js'
 
 /** The safety properties of the contract that should hold in the configuration, and that a complete search refutes. */
 export function brokenPromises(suite: Suite, protocol: object, config: string | object): string[] {

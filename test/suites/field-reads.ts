@@ -7,7 +7,7 @@ import { isRecord, Record } from 'immutable'
 import { Judge, Schedules } from '../../explore/index.js'
 import { drawValues } from '../../kernel/draws/index.js'
 import { type AnyProtocol, type Run, System, viewOf } from '../../kernel/index.js'
-import { type AnyProperty, propertiesFor, type Suite } from '../../properties/index.js'
+import { type AnyProperty, propertiesFor, type Suite } from '../../properties/kinds/index.js'
 import { IN_FLIGHT } from './contract-fields.js'
 
 type View = ReturnType<typeof viewOf>

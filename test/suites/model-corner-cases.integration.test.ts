@@ -4,7 +4,7 @@ import { exhaust } from '../../api/index.js'
 import { orchestratedSaga } from '../../models/orchestrated-saga/index.js'
 import { raft } from '../../models/raft/index.js'
 import { replicaSet } from '../../models/replica-set/index.js'
-import { always, sometimes, suite } from '../../properties/index.js'
+import { always, sometimes, suite } from '../../properties/kinds/index.js'
 import { quickly } from '../cli/run.js'
 
 const RESTART = { crash: 1, restart: 1 }

@@ -1,7 +1,7 @@
 /** Finds a counterexample for tests of advice, by sampling or else by exhaustive search. */
 import { searchOf } from '../../explore/exhaustive/index.js'
 import { buildCounterexample, DEPTH_DEFAULT, Sampler } from '../../explore/index.js'
-import { type AnyProperty, isLiveness, type Suite } from '../../properties/index.js'
+import { type AnyProperty, isLiveness, type Suite } from '../../properties/kinds/index.js'
 import type { Trace } from '../../traces/index.js'
 
 /** The trace is not shrunk, since a recheck does not depend on that. */

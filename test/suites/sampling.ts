@@ -5,7 +5,7 @@ import { Judge, Schedules } from '../../explore/index.js'
 import { isLiveness, isReachability } from '../../kernel/base/property-kinds/index.js'
 import { findDraw } from '../../kernel/draws/index.js'
 import { type AnyProtocol, type Run, System } from '../../kernel/index.js'
-import { type AnyProperty, expectationOf, propertiesFor, type Suite } from '../../properties/index.js'
+import { type AnyProperty, expectationOf, propertiesFor, type Suite } from '../../properties/kinds/index.js'
 import { shrinkRun } from '../../traces/shrink/index.js'
 
 export interface SamplingOptions {

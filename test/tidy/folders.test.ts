@@ -18,6 +18,8 @@ const REFUSED = {
   'explore/exhaustive/explicit/a.ts': "import '../symbolic/index.js'",
   'explore/exhaustive/explicit/b.ts': "import '../../verdicts/ledger/index.js'",
   'explore/random/a.ts': "import '../../properties/suites/raft/suite.js'",
+  'runner/check/b.ts': "import type { Suite } from '../../properties/index.js'",
+  'cli/text/a.ts': "import '../../properties/suites/raft/suite.js'",
   'runner/workers/a.ts': "import type { A } from '../check/index.js'",
   'api/a.ts': "import '../cli/print.js'",
   'runner/loading/a.ts': "import type { A } from '../workers/index.js'",
@@ -54,6 +56,9 @@ const REFUSED = {
   'examples/a.ts': "import '../kernel/index.js'",
 }
 const ALLOWED = {
+  'runner/check/y.ts': "import '../../properties/kinds/index.js'",
+  'runner/loading/shipped.ts': "await import('../../properties/index.js')",
+  'real-systems/cli/z.ts': "import '../../properties/index.js'",
   'cli/command-table.ts': "import '../real-code/cli/index.js'",
   'api/index.ts': "import '../sharding/api/index.js'",
   'sharding/cli/z.ts': "import '../../cli/print.js'",

@@ -1,7 +1,7 @@
 /** A suite in which every property is decided by one of the first runs. */
 import { Record } from 'immutable'
 import { vocabulary } from '../../kernel/index.js'
-import { always, sometimes, suite } from '../../properties/index.js'
+import { always, sometimes, suite } from '../../properties/kinds/index.js'
 
 interface Counting {
   role: 'a' | 'b'

@@ -3,7 +3,8 @@ import { isReachability } from '../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, vocabularyOf } from '../../kernel/index.js'
 import { multiPaxos } from '../../models/multi-paxos/index.js'
 import { at, raft, read, threeNodes, write } from '../../models/raft/index.js'
-import { type AnyProperty, catalogue } from '../../properties/index.js'
+import { catalogue } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 import { commitsAgree, VIEWSTAMPED_BUGS, viewstamped } from './viewstamped.js'
 
 export interface DeepBug {

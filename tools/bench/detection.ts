@@ -1,8 +1,8 @@
 /** Measures how quickly each scheduler finds each planted bug. The default scheduler is chosen from this table. */
 
 import { DEPTH_DEFAULT, Sampler, type Scheduler, schedulers } from '../../explore/index.js'
-import type { AnyProperty } from '../../properties/index.js'
-import { catalogue, type PlantedBug } from '../../properties/index.js'
+import { catalogue } from '../../properties/index.js'
+import type { AnyProperty, PlantedBug } from '../../properties/kinds/index.js'
 import { cpuSeconds, median } from './measure.js'
 
 export interface Detection {

@@ -1,7 +1,7 @@
 /** A soak test of sampling: measures warm throughput, and whether memory stays bounded. */
 import { performance } from 'node:perf_hooks'
 import { DEPTH_DEFAULT, Sampler } from '../../explore/index.js'
-import { isLiveness, propertiesFor } from '../../properties/index.js'
+import { isLiveness, propertiesFor } from '../../properties/kinds/index.js'
 import { raftSuite } from '../../properties/suites/raft/suite.js'
 import { cpuSeconds } from './measure.js'
 

@@ -9,7 +9,7 @@ import type { History } from '../../checkers/history/index.js'
 import type { Judge } from '../../explore/index.js'
 import { isHistoryProperty, isInvariant, isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
 import { type AnyView, type NodeId, type Run, type System, viewOf } from '../../kernel/index.js'
-import type { AnyProperty } from '../../properties/index.js'
+import type { AnyProperty } from '../../properties/kinds/index.js'
 
 interface Outcome {
   readonly state: unknown

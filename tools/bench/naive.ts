@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process'
 import { join } from 'node:path'
 import { DEPTH_DEFAULT, Sampler } from '../../explore/index.js'
-import { propertiesFor, type Suite } from '../../properties/index.js'
+import { propertiesFor, type Suite } from '../../properties/kinds/index.js'
 import { suitesOf } from '../../runner/loading/index.js'
 import { sampleLoad } from './load.js'
 import { measureOnce } from './measure.js'

@@ -2,7 +2,7 @@
 import * as fc from 'fast-check'
 import { Sampler } from '../../explore/index.js'
 import { drawValues } from '../../kernel/draws/index.js'
-import type { Suite } from '../../properties/index.js'
+import type { Suite } from '../../properties/kinds/index.js'
 import { type AnyReplicatedType, type Packet, Replica } from '../../real-code/implementation/internal.js'
 import { importFile } from '../../runner/loading/index.js'
 import { cpuSeconds, median } from './measure.js'

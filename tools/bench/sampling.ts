@@ -1,7 +1,8 @@
 /** Measures sampling speed per protocol: cold, while handlers miss the cache, and warm. */
 
 import { DEPTH_DEFAULT, Sampler } from '../../explore/index.js'
-import { catalogue, propertiesFor } from '../../properties/index.js'
+import { catalogue } from '../../properties/index.js'
+import { propertiesFor } from '../../properties/kinds/index.js'
 import { cpuSeconds } from './measure.js'
 
 interface SamplingBenchRow {

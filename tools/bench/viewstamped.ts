@@ -6,7 +6,7 @@
  */
 import { List, Map, Record, Set } from 'immutable'
 import { type AnyView, type Context, type NodeId, vocabulary } from '../../kernel/index.js'
-import { always } from '../../properties/index.js'
+import { always } from '../../properties/kinds/index.js'
 
 type Log = List<number>
 

@@ -5,7 +5,7 @@
 
 import { callAt } from '../../../explore/index.js'
 import { type AnyFunction, type AnyProtocol, modelKind, protocolName, type Run } from '../../../kernel/index.js'
-import type { Suite } from '../../../properties/index.js'
+import type { Suite } from '../../../properties/kinds/index.js'
 import { replayOnModel } from '../../../runner/replay/index.js'
 import { systemOf, type Trace } from '../../../traces/index.js'
 import { escapeInvisible } from '../../../traces/render/index.js'

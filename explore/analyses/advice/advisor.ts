@@ -1,8 +1,8 @@
 /** Turns the remedies that a property declares into advice on one of its counterexamples. */
 import { stringifyThrown } from '../../../kernel/base/index.js'
 import { modelKind } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
 import { expectationIn, requiredOutcome } from '../../../properties/internal.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { isInheritedByChangedCode, originalOfCopy } from '../../../properties/kinds/origin/index.js'
 import type { Trace } from '../../../traces/index.js'
 import { listRemedies } from '../../vary/config-patches.js'

@@ -4,8 +4,8 @@
  */
 import { isLiveness, isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyView, ModelError, System, type SystemOptions, toJson } from '../../../kernel/index.js'
-import { type AnyProperty, propertiesFor, type Suite, sometimes } from '../../../properties/index.js'
 import { type Expectation, expectationIn, nameOfConfig, requiredOutcome } from '../../../properties/internal.js'
+import { type AnyProperty, propertiesFor, type Suite, sometimes } from '../../../properties/kinds/index.js'
 import { lastTickOf, propertyTitle, systemOf, type Trace } from '../../../traces/index.js'
 import { searchPastDeadlines } from '../../bounded/index.js'
 import type { PropertyVerdict } from '../../judging/results.js'

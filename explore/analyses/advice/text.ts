@@ -1,7 +1,7 @@
 /** Formats advice as the line `Fix` of a counterexample. */
 import { isRecord } from '../../../kernel/base/index.js'
 import { formatSettings, type Json, toJson } from '../../../kernel/index.js'
-import type { Suite } from '../../../properties/index.js'
+import type { Suite } from '../../../properties/kinds/index.js'
 import { findTitle } from '../../../traces/index.js'
 import { count } from '../../../traces/render/index.js'
 import { diffConfig } from '../../vary/config-patches.js'

@@ -26,9 +26,9 @@ import {
   failedAssertionOf,
   type StepFailureKind,
 } from '../../../kernel/vocabulary/assertions/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
 import { type Past, suiteOf } from '../../../properties/internal.js'
 import { FAILURE_PROPERTIES } from '../../../properties/kinds/failures/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 
 export interface RecordingModel {
   readonly protocol: AnyProtocol

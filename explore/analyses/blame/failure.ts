@@ -1,7 +1,7 @@
 /** A counterexample together with its design, and the two things that are asked of a change to that design. */
 import { isLiveness, isQuiescenceProperty, isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, modelKind, System, type SystemOptions } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { shrinkRun, systemOptionsOf, type Trace, unshrunkScenarioOf } from '../../../traces/index.js'
 import { reductionsFor } from '../../exhaustive/declared.js'
 import type { SearchReport } from '../../exhaustive/index.js'

@@ -1,6 +1,6 @@
 /** Searches for a violation in the runs that begin with a partition which never heals. Shrinking would remove the partition. */
 import { type AnyProtocol, BUDGETS, EVENT, eventOf, Run, System } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { Trace } from '../../../traces/index.js'
 import { Judge } from '../../judging/judge.js'
 import { checkedTrace } from '../../judging/recorded.js'

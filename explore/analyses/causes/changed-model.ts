@@ -2,8 +2,8 @@
 import type { AnyProtocol } from '../../../kernel/index.js'
 import { wrapAllHandlers } from '../../../kernel/internal.js'
 import { protocolOf, wrapActions } from '../../../kernel/machine-adapter/internal.js'
-import type { AnyProperty } from '../../../properties/index.js'
 import { propertyFor } from '../../../properties/internal.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { ExpressionChange } from './changes.js'
 import type { ProbeListener, Probes } from './probes.js'
 

@@ -4,7 +4,7 @@
  */
 import { onReload } from '../../../kernel/base/index.js'
 import type { AnyProtocol, SystemOptions } from '../../../kernel/index.js'
-import { type AnyProperty, isLiveness } from '../../../properties/index.js'
+import { type AnyProperty, isLiveness } from '../../../properties/kinds/index.js'
 import type { DurableFields, Trace } from '../../../traces/index.js'
 import { Judge } from '../../judging/judge.js'
 import { forgottenFields, withDurable } from '../rechecks/changes.js'

@@ -1,6 +1,6 @@
 /** Tests which reorderings a counterexample needs, by replaying it with the overtaken message first. */
 import { type AnyProtocol, Run, type ScheduledEvent } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { Trace } from '../../../traces/index.js'
 import { allOvertakes } from '../../../traces/render/index.js'
 import { Judge } from '../../judging/judge.js'

@@ -9,7 +9,7 @@ import {
   type System,
   toJson,
 } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { Trace } from '../../../traces/index.js'
 import { Judge } from '../../judging/judge.js'
 import { clientHistory } from '../../judging/past.js'

@@ -4,7 +4,7 @@
  */
 import { listText } from '../../../kernel/base/index.js'
 import { type AnyProtocol, modelKind, System, type SystemOptions } from '../../../kernel/index.js'
-import type { Suite } from '../../../properties/index.js'
+import type { Suite } from '../../../properties/kinds/index.js'
 import { stepListeners } from '../../judging/coverage/index.js'
 import { Sampler } from '../../random/sample/sampler.js'
 import { DifferenceFinder } from './difference-finder.js'

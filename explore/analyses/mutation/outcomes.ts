@@ -14,7 +14,7 @@ import {
   viewOf,
 } from '../../../kernel/index.js'
 import { fieldsOf } from '../../../kernel/value/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { replayTrace, type Trace } from '../../../traces/index.js'
 import { valueWords } from '../../../traces/render/index.js'
 import { searchOf } from '../../exhaustive/sound-search.js'

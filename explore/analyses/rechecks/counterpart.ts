@@ -1,7 +1,7 @@
 /** Takes the steps of a counterexample in a changed model, to see whether they still violate the property. */
 import { HistoryError } from '../../../checkers/history/index.js'
 import { type AnyProtocol, ModelError, type Run, System } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { systemOptionsOf, type Trace, traceKind } from '../../../traces/index.js'
 import { type FollowedTrace, followTrace } from '../../following/follow-trace.js'
 import { Judge } from '../../judging/judge.js'

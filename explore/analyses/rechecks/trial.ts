@@ -5,7 +5,7 @@
 import { isLiveness, isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, modelKind, type Run, type SystemOptions } from '../../../kernel/index.js'
 import { extendedClockOf } from '../../../kernel/system/time/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { Trace } from '../../../traces/index.js'
 import { buildCounterexample, shrunkTrace } from '../../counterexamples/counterexample.js'
 import type { Reductions } from '../../exhaustive/explicit/reduction/index.js'

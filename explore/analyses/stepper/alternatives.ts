@@ -13,7 +13,7 @@ import {
   type System,
 } from '../../../kernel/index.js'
 import { drawAlternative, isDrawnAlternative, listAlternatives } from '../../../kernel/system/draws/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { ReportChoice } from '../../../traces/report/index.js'
 import type { Judge } from '../../judging/judge.js'
 import type { RandomSource } from '../../walks/schedulers/index.js'

@@ -12,7 +12,7 @@ import {
 } from '../../../kernel/index.js'
 import { type BudgetName, buildCluster } from '../../../kernel/system/index.js'
 import { type ExtendedClock, TIME_MAX } from '../../../kernel/system/time/index.js'
-import { propertiesFor, type Suite } from '../../../properties/index.js'
+import { propertiesFor, type Suite } from '../../../properties/kinds/index.js'
 import { sharedBoundOf, systemOptionsOf, type Trace, traceProperty } from '../../../traces/index.js'
 import type { StepperOffer, StepperSetting } from '../../../traces/report/index.js'
 import { configNameOf, optionsOf } from './session.js'

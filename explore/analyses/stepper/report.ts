@@ -8,7 +8,7 @@ import {
 } from '../../../kernel/base/property-kinds/index.js'
 import type { State, System } from '../../../kernel/index.js'
 import { systemKind } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { literalExplanation } from '../../../traces/explanation/index.js'
 import {
   propertyTitle,

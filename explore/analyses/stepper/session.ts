@@ -9,8 +9,8 @@ import {
   type SystemOptions,
   toJson,
 } from '../../../kernel/index.js'
-import { type AnyProperty, propertiesFor, type Suite } from '../../../properties/index.js'
 import { exceptionsPlaceholder } from '../../../properties/internal.js'
+import { type AnyProperty, propertiesFor, type Suite } from '../../../properties/kinds/index.js'
 import { StepRecorder, type TraceStep } from '../../../traces/index.js'
 import type { StepperSetting, StepTextCache } from '../../../traces/report/index.js'
 import { Judge } from '../../judging/judge.js'

@@ -1,6 +1,6 @@
 /** The stepper of a suite. Each request carries its whole setting and path, so the server keeps only caches. */
 import { BUDGETS, canonicalText, type Json, type ScheduledEvent, System } from '../../../kernel/index.js'
-import type { Suite } from '../../../properties/index.js'
+import type { Suite } from '../../../properties/kinds/index.js'
 import { differingParts } from '../../../traces/compare/index.js'
 import { formatTrace, recordStart, recordTrace, type Trace, unshrunkScenarioOf } from '../../../traces/index.js'
 import {

@@ -3,9 +3,10 @@
  * found at the length that shrinking reaches, and every expectation holds in every state.
  */
 import { expect, test } from 'vitest'
-import { catalogue, type PlantedBug, type Suite } from '../../../properties/index.js'
+import { catalogue } from '../../../properties/index.js'
 import { requiredOutcome } from '../../../properties/internal.js'
 import type { Exhaustive } from '../../../properties/kinds/exhaustive.js'
+import type { PlantedBug, Suite } from '../../../properties/kinds/index.js'
 import { exhaustiveExpectation, exhaustiveProperties } from '../../../properties/kinds/suite.js'
 import { splitCases } from '../../../test/harness/long-cases.js'
 import { tries } from '../../../test/harness/thorough.js'

@@ -11,7 +11,7 @@ import {
 import { type AnyView, isQuiescent, ModelError, mayBeQuiescent, protocolName, viewOf } from '../../../kernel/index.js'
 import { WAITS_PAST_HORIZON } from '../../../kernel/internal.js'
 import { NETWORK_BIT } from '../../../kernel/system/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { ClusterRowModel } from '../../engine/cluster/model.js'
 import { type RowAnswer, SEEN } from '../../engine/engine.js'
 import { judgesExits, violatingExit } from '../../judging/constraint-exits.js'

@@ -7,8 +7,8 @@ import {
   isReachability,
   obligationTypeOf,
 } from '../../../kernel/base/property-kinds/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
 import type { Expectation } from '../../../properties/internal.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { count } from '../../../traces/render/index.js'
 import { withheldVerdictOf } from '../../judging/reservations.js'
 import { type PropertyVerdict, verdictSubject } from '../../judging/results.js'

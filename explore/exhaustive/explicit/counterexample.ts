@@ -1,7 +1,7 @@
 /** Turns a violating run found by a search into a counterexample trace. */
 
 import { KernelBug, type Run } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { shrinkRun, type Trace } from '../../../traces/index.js'
 import { mayLeap, neededStepsOf } from '../../../traces/shrink/index.js'
 import type { Judge } from '../../judging/judge.js'

@@ -7,7 +7,7 @@
  */
 
 import { Int32Vector } from '../../../kernel/base/integers/index.js'
-import { isLiveness } from '../../../properties/index.js'
+import { isLiveness } from '../../../properties/kinds/index.js'
 import type { RowModel } from '../../engine/rows.js'
 import { FoundStates, type States } from '../../state-space/states.js'
 import type { Expansions } from './audit.js'

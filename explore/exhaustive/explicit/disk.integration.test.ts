@@ -1,6 +1,6 @@
 /** Compares searches that spill to disk with in-memory ones: counts, levels, verdicts and traces must be equal. */
 import { expect, test } from 'vitest'
-import { isLiveness } from '../../../properties/index.js'
+import { isLiveness } from '../../../properties/kinds/index.js'
 import { createSearchWorkers } from '../../../runner/search/threads.js'
 import { oneIn, splitCases } from '../../../test/harness/long-cases.js'
 import { resultOf, smallSearches } from '../../../test/searches/declared.js'

@@ -1,7 +1,7 @@
 /** Verdicts on plain machines: complete, bounded and stopped searches, counterexamples, and faulty properties. */
 import { expect, test } from 'vitest'
 import { oneOf, range, subsetOf, variables } from '../../../kernel/machine/index.js'
-import { always, machineSuite, type Property, sometimes } from '../../../properties/index.js'
+import { always, machineSuite, type Property, sometimes } from '../../../properties/kinds/index.js'
 import { exhaustMachine, type MachineSearchOptions } from '../../../test/searches/machines.js'
 
 const { machine } = variables(() => ({ n: oneOf(...range(0, 9)), seen: subsetOf(['even']) }))

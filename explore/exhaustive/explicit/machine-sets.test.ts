@@ -1,7 +1,7 @@
 /** Machines with set-valued functions, dependent initial values, and constraints. */
 import { describe, expect, test } from 'vitest'
 import { ANY, anyValue, each, MachineSystem, oneOf, range, subsetOf, variables } from '../../../kernel/machine/index.js'
-import { always, eventually, machineSuite } from '../../../properties/index.js'
+import { always, eventually, machineSuite } from '../../../properties/kinds/index.js'
 import { exhaustMachine } from '../../../test/searches/machines.js'
 import { permutations } from '../../state-space/permutations.js'
 

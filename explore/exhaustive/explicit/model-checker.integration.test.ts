@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import type { HistoryChecker } from '../../../checkers/index.js'
 import { twoPhaseCommit } from '../../../models/two-phase-commit/index.js'
-import { type AnyProperty, always, finallyHolds, history } from '../../../properties/index.js'
+import { type AnyProperty, always, finallyHolds, history } from '../../../properties/kinds/index.js'
 import { erased, ToyState, toy, toyWords } from '../../../test/protocols/minimal.js'
 import { Steered } from '../../../test/protocols/runs.js'
 import { Judge } from '../../judging/judge.js'

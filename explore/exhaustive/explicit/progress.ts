@@ -1,8 +1,8 @@
 /** Presents the states of an explicit search of a protocol to the progress check. */
 import { isHistoryProperty, isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
 import type { AnyView, Run, State, System } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
 import type { LivenessProperty } from '../../../properties/internal.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { samplePositions } from '../../judging/changed-answers.js'
 import { concretiseLasso, withoutTimeoutBound } from '../../liveness/graph/index.js'
 import type { PendingFrontier } from '../../liveness/graph/liveness.js'

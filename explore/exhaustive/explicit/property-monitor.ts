@@ -1,6 +1,6 @@
 /** Evaluates safety and reachability properties during a search, once per distinct combination of the values read. */
 import { classifyProperty, isReachability } from '../../../kernel/base/property-kinds/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { type RowAnswer, SEEN, type Watch } from '../../engine/engine.js'
 import type { RowModel } from '../../engine/rows.js'
 import type { StepJudge } from '../../judging/steps/index.js'

@@ -12,7 +12,7 @@ import {
   machineSuite,
   neverDecreases,
   sometimes,
-} from '../../../properties/index.js'
+} from '../../../properties/kinds/index.js'
 import { erased } from '../../../test/protocols/minimal.js'
 import { comparableResult, copyCheckpoint } from '../../../test/searches/checkpoints.js'
 import { diskInMemory } from '../../../test/searches/disk.js'

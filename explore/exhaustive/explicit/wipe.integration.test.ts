@@ -1,6 +1,6 @@
 /** Disk loss in Raft, which relies on durable votes. */
 import { expect, test } from 'vitest'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { safety } from '../../../properties/suites/raft/invariants.js'
 import { electionSafety } from '../../../properties/suites/raft/safety.js'
 import { raftSuite } from '../../../properties/suites/raft/suite.js'

@@ -14,8 +14,8 @@ import {
 import type { AnyMachine, MachineOptions, MachineState } from '../../../kernel/machine/index.js'
 import { type Encoding, improveEncoding } from '../../../kernel/machine/members/index.js'
 import { scheduleOfSteps } from '../../../kernel/machine-adapter/internal.js'
-import type { MachineProperty } from '../../../properties/index.js'
 import type { LivenessProperty } from '../../../properties/internal.js'
+import type { MachineProperty } from '../../../properties/kinds/index.js'
 import { type ExplanationSentence, explanationFields } from '../../../traces/explanation/index.js'
 import { propertyTitle, type Trace, traceProperty } from '../../../traces/index.js'
 import {

@@ -11,8 +11,8 @@ import {
   type SystemOptions,
 } from '../../../kernel/index.js'
 import { findDeadlines } from '../../../kernel/internal.js'
-import type { AnyProperty } from '../../../properties/index.js'
 import type { LivenessProperty } from '../../../properties/internal.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { Trace } from '../../../traces/index.js'
 import { ClusterRowModel } from '../../engine/cluster/model.js'
 import { searchActivityOf } from '../../judging/coverage/activity.js'

@@ -9,7 +9,7 @@ import {
 import { type AnyProtocol, ModelError, protocolName, type Run, type State, System } from '../../../kernel/index.js'
 import { findDeadlines } from '../../../kernel/internal.js'
 import { InapplicableReduction, ReductionError } from '../../../kernel/system/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { shrinkRun, type Trace } from '../../../traces/index.js'
 import { FieldValues, mostValuesFirst } from '../../engine/value-counts.js'
 import { searchActivityOf } from '../../judging/coverage/activity.js'

@@ -11,7 +11,7 @@ import {
 import { type AnyView, BUDGETS, catchModelError, ModelError, type State } from '../../../kernel/index.js'
 import { WAITS_PAST_HORIZON } from '../../../kernel/internal.js'
 import type { BudgetName } from '../../../kernel/system/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { VacuityDetector } from '../../judging/coverage/vacuity.js'
 import type { Judge } from '../../judging/judge.js'
 import { awaitsAnswer } from '../../liveness/progress/index.js'

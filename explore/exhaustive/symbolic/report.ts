@@ -1,6 +1,6 @@
 /** The options of a symbolic search, and the parts of a search report that it cannot provide. */
 import { BUDGETS, type Budgets, type SystemOptions } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { ModelCheckerOptions, SearchAttempt } from '../explicit/model-checker.js'
 import type { SearchReport } from '../explicit/search-report.js'
 import type { SymbolicBudget } from './budget.js'

@@ -27,7 +27,7 @@ import { runningMachineFor } from '../../../kernel/machine-adapter/internal.js'
 import { perConfig } from '../../../kernel/system/index.js'
 import { findPropertyVariables } from '../../../kernel/user-code/source/index.js'
 import type { Gettable } from '../../../kernel/value/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { ConstantWatchDetector } from './constant-watch.js'
 import { KERNEL_TEXTS, MisspeltTextDetector } from './misspelt-text.js'
 

@@ -6,7 +6,7 @@
 import { isHistoryProperty, isInvariant, isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
 import { type Run, type System, systemKind, viewOf } from '../../../kernel/index.js'
 import { ignoreRejection } from '../../../kernel/value/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 
 /** Slot number of the whole network. Lower numbers are observers. */
 const NETWORK = -1

@@ -3,7 +3,7 @@ import { requiresProgress } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, ModelError, type Run } from '../../../kernel/index.js'
 import { buildCluster } from '../../../kernel/system/index.js'
 import { isBlocked } from '../../../kernel/system/workload/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { ExplanationSentence } from '../../../traces/explanation/index.js'
 
 /** `run` has a listed workload. No step of it shows the option that a client is still waiting to invoke. */

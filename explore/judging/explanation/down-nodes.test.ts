@@ -10,7 +10,7 @@ import {
   finallyHolds,
   forEachNodeStep,
   neverDecreases,
-} from '../../../properties/index.js'
+} from '../../../properties/kinds/index.js'
 import { erased } from '../../../test/protocols/minimal.js'
 import { searchOf } from '../../exhaustive/index.js'
 

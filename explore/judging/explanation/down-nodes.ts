@@ -3,7 +3,7 @@
 import { is } from 'immutable'
 import { isInvariant, isStepProperty } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyView, catchModelError, isShipped, predicateOf, type Run, viewOf } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { ExplanationSentence } from '../../../traces/explanation/index.js'
 import { type StateRead, trackReads } from './tracked-reads.js'
 import { lastChange, mergeText } from './value-sentences.js'

@@ -2,7 +2,7 @@
 import { type AnyView, canonicalText, type Run, toJson, viewOf } from '../../../kernel/index.js'
 import type { MachineSystem } from '../../../kernel/machine/index.js'
 import { mappedState } from '../../../kernel/machine-adapter/internal.js'
-import type { Past } from '../../../properties/index.js'
+import type { Past } from '../../../properties/kinds/index.js'
 import { citeStep, type ExplanationSentence, type SentencePart } from '../../../traces/explanation/index.js'
 import { propertyTitle } from '../../../traces/index.js'
 import { comparedValueWords } from '../../../traces/render/words/index.js'

@@ -5,7 +5,7 @@
 import * as fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { type AnyProtocol, describe as describeChoice, type State, System } from '../../../kernel/index.js'
-import { type AnyProperty, eventuallyAlways, leadsTo } from '../../../properties/index.js'
+import { type AnyProperty, eventuallyAlways, leadsTo } from '../../../properties/kinds/index.js'
 import { tries } from '../../../test/harness/thorough.js'
 import { randomProtocols } from '../../../test/protocols/random.js'
 import { sorted } from '../../../test/reference/breadth-first.js'

@@ -2,14 +2,8 @@
 import { describe, expect, it } from 'vitest'
 import { type AnyProtocol, ModelError, vocabularyOf } from '../../../kernel/index.js'
 import { twoPhaseCommit } from '../../../models/two-phase-commit/index.js'
-import {
-  type AnyProperty,
-  catalogue,
-  eventually,
-  isLiveness,
-  leadsTo,
-  propertiesFor,
-} from '../../../properties/index.js'
+import { catalogue } from '../../../properties/index.js'
+import { type AnyProperty, eventually, isLiveness, leadsTo, propertiesFor } from '../../../properties/kinds/index.js'
 import type { Fairness } from '../../../properties/kinds/property-types.js'
 import { erased, ToyState, toy, toyWords } from '../../../test/protocols/minimal.js'
 import { formatTrace, parseTrace, replayTrace, systemOf, type Trace } from '../../../traces/index.js'

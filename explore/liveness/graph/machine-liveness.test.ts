@@ -1,7 +1,7 @@
 /** Liveness of plain machines: fairness by action name, and cycles without views. */
 import { expect, test } from 'vitest'
 import { oneOf, range, variables } from '../../../kernel/machine/index.js'
-import { eventually, eventuallyAlways, leadsTo, machineSuite, type Property } from '../../../properties/index.js'
+import { eventually, eventuallyAlways, leadsTo, machineSuite, type Property } from '../../../properties/kinds/index.js'
 import type { Fairness } from '../../../properties/kinds/property-types.js'
 import { terminationDetectionSpecSuite } from '../../../properties/suites/specs/termination-detection.js'
 import { exhaustMachine, type MachineSearchOptions } from '../../../test/searches/machines.js'

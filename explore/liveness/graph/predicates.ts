@@ -1,8 +1,8 @@
 /** Evaluates the goal or the trigger of a liveness property in the states of a cluster. */
 import { declarationOf, makeWarning } from '../../../kernel/guards/index.js'
 import type { AnyView, State } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
 import type { LivenessProperty } from '../../../properties/internal.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { Judge, PropertyAnswer } from '../../judging/judge.js'
 
 type Property = LivenessProperty<never>

@@ -1,6 +1,6 @@
 /** The reductions that are incompatible with liveness checking. */
 
-import { type AnyProperty, isLiveness } from '../../../properties/index.js'
+import { type AnyProperty, isLiveness } from '../../../properties/kinds/index.js'
 
 /**
  * Returns why these properties cannot be checked under these reductions, if so. Symmetry merges states that differ in

@@ -1,7 +1,7 @@
 /** Looks for stalls among reachable states. */
 
 import type { Run, State, System } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { Judge } from '../../judging/judge.js'
 import { isWaitingForTime, progressGoal, terminationGoal } from './goal.js'
 import { type ProbeEffort, ProgressProbe } from './probe.js'

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { type AnyProtocol, type AnyView, EVENT, kindOf, Run, System } from '../../../kernel/index.js'
-import { eventually, eventuallyAlways, leadsTo } from '../../../properties/index.js'
+import { eventually, eventuallyAlways, leadsTo } from '../../../properties/kinds/index.js'
 import { tries } from '../../../test/harness/thorough.js'
 import { erased, ToyState, toy, toyWords } from '../../../test/protocols/minimal.js'
 import { randomProtocols } from '../../../test/protocols/random.js'

@@ -4,7 +4,7 @@
  */
 import { isLiveness, isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, ModelError, type Run } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { Judge } from '../../judging/judge.js'
 import { runValidatorsOf } from '../graph/lasso-run.js'
 import { ContinuationExplorer, type WalkEnd } from './explorer.js'

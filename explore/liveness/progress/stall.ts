@@ -5,7 +5,7 @@ import { catchModelError, isQuiescent, kindOf, Run, replayExactly, timerOf } fro
 import { listedRun, ticksUntilWork, undecidedWaitIn } from '../../../kernel/internal.js'
 import { wideAlternatives } from '../../../kernel/system/draws/index.js'
 import { TIME_MAX, tickOf } from '../../../kernel/system/time/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { shrinkRun } from '../../../traces/index.js'
 import { Judge } from '../../judging/judge.js'
 import { isTimeEvent } from '../../state-space/continuation.js'

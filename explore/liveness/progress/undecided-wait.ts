@@ -2,7 +2,7 @@
 import { isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
 import type { Run } from '../../../kernel/index.js'
 import { undecidedWaitIn } from '../../../kernel/internal.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { shrinkRun } from '../../../traces/index.js'
 import { continueStall, isProvedStall, type Stall } from './stall.js'
 

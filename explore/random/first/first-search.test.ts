@@ -1,7 +1,7 @@
 import { Record, Set } from 'immutable'
 import { expect, test } from 'vitest'
 import { type OpId, System, type ViewOf, vocabulary } from '../../../kernel/index.js'
-import { type AnyProperty, always, finallyHolds } from '../../../properties/index.js'
+import { type AnyProperty, always, finallyHolds } from '../../../properties/kinds/index.js'
 import { type TickingView, ticking, ticksOf } from '../../../test/soundness/ticking.js'
 import { Judge } from '../../judging/judge.js'
 import { replayPath } from '../guided/path.js'

@@ -7,7 +7,7 @@
  */
 import { isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, ModelError } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { Judge } from '../../judging/judge.js'
 import { provedStalls } from '../../liveness/progress/index.js'
 import { seededSource } from '../../walks/seeded-source.js'

@@ -8,7 +8,7 @@
  */
 import { BUDGETS, isBound } from '../../../kernel/base/events/index.js'
 import { canonicalText, catchModelError, ModelError, Run, type System, toJson } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { continueWith, labelsOf, STRICT_MATCHINGS } from '../../../traces/follow/index.js'
 import { embeddedSchedules, shrinkRun } from '../../../traces/shrink/index.js'
 import { searchAll } from '../../counterexamples/prove.js'

@@ -4,7 +4,7 @@ import { PairTable } from '../../../kernel/base/integers/index.js'
 import { isInvariant } from '../../../kernel/base/property-kinds/index.js'
 import type { Memoised, State } from '../../../kernel/index.js'
 import { NETWORK_BIT, slotBit } from '../../../kernel/system/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { Judge } from '../../judging/judge.js'
 
 /** With fewer functions, their own caches are faster. */

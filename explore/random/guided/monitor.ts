@@ -8,7 +8,7 @@ import {
 } from '../../../kernel/base/property-kinds/index.js'
 import { mayBeQuiescent, type State } from '../../../kernel/index.js'
 import { undecidedWaitIn } from '../../../kernel/internal.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { violatingExit } from '../../judging/constraint-exits.js'
 import { type Judge, needsEveryPrefix, type PropertyAnswer } from '../../judging/judge.js'
 import { AnswerProbe, CycleTables, isSameState, LassoFinder } from '../../liveness/progress/index.js'

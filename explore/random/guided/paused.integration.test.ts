@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { published } from '../../../examples/papers/zyzzyva.js'
 import type { AnyView } from '../../../kernel/index.js'
-import { always, type Suite, sometimes } from '../../../properties/index.js'
+import { always, type Suite, sometimes } from '../../../properties/kinds/index.js'
 import { Sampler } from '../sample/sampler.js'
 import { PausedSearches } from './paused.js'
 import { type GuidedRequest, guidedSearch } from './search.js'

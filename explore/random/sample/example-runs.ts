@@ -1,7 +1,7 @@
 /** Picks the random runs that show what a model does. No property has a say in that, other than a `sometimes` to stop at. */
 import { type Run, type State, type System, systemKind } from '../../../kernel/index.js'
 import { workloadPosition } from '../../../kernel/system/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { clientHistory } from '../../judging/past.js'
 import { DEPTH_DEFAULT } from '../../walks/schedules.js'
 import type { Sampler } from './sampler.js'

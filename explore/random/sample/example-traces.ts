@@ -1,8 +1,8 @@
 /** Judges a run that was picked as an example, and records it. */
 import { isLiveness, isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { systemKind } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
 import { exceptionsPlaceholder } from '../../../properties/internal.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { propertyTitle, recordTrace, type Trace, traceProperty } from '../../../traces/index.js'
 import { withoutStartStep } from '../../../traces/machine/index.js'
 import { checkedTrace, reachedTrace } from '../../judging/recorded.js'

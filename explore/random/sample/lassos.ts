@@ -1,7 +1,7 @@
 /** Liveness in random runs. Each property has its own budgets, so that its result depends on no other. */
 import type { AnyView, Run } from '../../../kernel/index.js'
-import { type AnyProperty, isLiveness } from '../../../properties/index.js'
 import type { LivenessProperty } from '../../../properties/internal.js'
+import { type AnyProperty, isLiveness } from '../../../properties/kinds/index.js'
 import type { Judge } from '../../judging/judge.js'
 import { type RunValidator, runValidatorsOf } from '../../liveness/graph/index.js'
 import {

@@ -1,7 +1,7 @@
 /** A vacuous pass is reported as `unknown`, with the reason. */
 import { expect, test } from 'vitest'
 import type { AnyView } from '../../../kernel/index.js'
-import { type AnyProperty, always, finallyHolds, sometimes } from '../../../properties/index.js'
+import { type AnyProperty, always, finallyHolds, sometimes } from '../../../properties/kinds/index.js'
 import { erased, type Toy, ToyState, toy, toyWords } from '../../../test/protocols/minimal.js'
 import { factsOfRuns, Ledger } from '../../verdicts/ledger/index.js'
 import { PropertyFindings } from './conclude.js'

@@ -21,7 +21,7 @@ import {
   type System,
 } from '../../../kernel/index.js'
 import { handledBy } from '../../../kernel/protocol/changes/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { eventSubjectOf, type FollowedRun, followSteps, labelsOf, settle } from '../../../traces/follow/index.js'
 import type { Trace } from '../../../traces/index.js'
 import { count } from '../../../traces/render/index.js'

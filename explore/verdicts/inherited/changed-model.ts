@@ -8,7 +8,7 @@
 import { isLiveness } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, type Run, replayEnabled, System } from '../../../kernel/index.js'
 import { listedRun } from '../../../kernel/internal.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { systemOf, type Trace, type TraceOrigin, traceKind, unshrunkScenarioOf } from '../../../traces/index.js'
 import { failingWithout, shrinkRun, shrinkWithScenario } from '../../../traces/shrink/index.js'
 import { onlyRemovingOperations, operationFreedomOf } from '../../counterexamples/counterexample.js'

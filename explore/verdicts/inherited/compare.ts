@@ -16,7 +16,7 @@
 import { listText, shownNames } from '../../../kernel/base/index.js'
 import { isLiveness } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, protocolName, Run } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { PropertyBase } from '../../../properties/kinds/origin/index.js'
 import type { Trace, TraceOrigin } from '../../../traces/index.js'
 import { buildCounterexample } from '../../counterexamples/counterexample.js'

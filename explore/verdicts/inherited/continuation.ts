@@ -7,7 +7,7 @@
  */
 import { catchModelError, EVENT, kindOf, ModelError, type State, systemKind } from '../../../kernel/index.js'
 import { KINDS } from '../../../kernel/system/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { Judge } from '../../judging/judge.js'
 
 /**

@@ -5,7 +5,7 @@
  */
 import { isLiveness } from '../../../kernel/base/property-kinds/index.js'
 import { modelKind, type System } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { SearchLimits, SearchOrder } from '../../exhaustive/index.js'
 import { searchOf } from '../../exhaustive/sound-search.js'
 import { Sampler } from '../../random/sample/sampler.js'

@@ -15,8 +15,8 @@ import {
   toJson,
 } from '../../../kernel/index.js'
 import { wrapAllHandlers } from '../../../kernel/internal.js'
-import type { AnyProperty } from '../../../properties/index.js'
 import { expectedIn } from '../../../properties/internal.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 
 function recordingConfig(config: object, read: Set<string>): object {
   const get = (target: object, field: string | symbol): unknown => {

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { always, catalogue } from '../../../properties/index.js'
+import { catalogue } from '../../../properties/index.js'
+import { always } from '../../../properties/kinds/index.js'
 import { splitCases } from '../../../test/harness/long-cases.js'
 import { missesOriginalBug } from './uncaught-bug.js'
 

@@ -7,8 +7,8 @@
  */
 import { isScript } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError } from '../../../kernel/index.js'
-import type { AnyProperty, Suite } from '../../../properties/index.js'
 import { exhaustiveProperties } from '../../../properties/internal.js'
+import type { AnyProperty, Suite } from '../../../properties/kinds/index.js'
 import { declaredSearch } from '../../exhaustive/declared.js'
 
 /** A rewritten property may notice the bug a few steps later, so it gets more states than the original needed. */

@@ -4,7 +4,7 @@
  */
 import { isLiveness, requiresProgress } from '../../../kernel/base/property-kinds/index.js'
 import type { Run } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { Judge } from '../../judging/judge.js'
 import { runValidatorsOf } from '../../liveness/graph/index.js'
 import {

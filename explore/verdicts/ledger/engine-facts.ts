@@ -13,7 +13,7 @@ import {
 } from '../../../kernel/base/property-kinds/index.js'
 import type { DiagnosticReport } from '../../../kernel/guards/index.js'
 import { PROTOCOL_KIND } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { Trace } from '../../../traces/index.js'
 import { exhaustVerdictOf, livenessCutOf } from '../../exhaustive/explicit/conclude.js'
 import type { SearchReport } from '../../exhaustive/explicit/search-report.js'

@@ -6,8 +6,8 @@
  * the same verdicts, however the work was divided into rounds, workers or shards.
  */
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
 import type { Expectation } from '../../../properties/internal.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { type PropertyVerdict, verdictSubject } from '../../judging/results.js'
 import type { ErrorFact, LedgerFact, StallFact, WitnessFact } from './facts.js'
 import { type StrongestFacts, withFact } from './strongest.js'

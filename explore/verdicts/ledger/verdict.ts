@@ -9,7 +9,7 @@
 import { isLiveness, isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { ModelError } from '../../../kernel/index.js'
 import { failedAssertionOf } from '../../../kernel/vocabulary/assertions/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { count } from '../../../traces/render/index.js'
 import type { PropertyVerdict } from '../../judging/results.js'
 import type { Gap, RunOrigin, StallFact } from './facts.js'

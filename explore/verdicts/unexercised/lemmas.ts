@@ -4,7 +4,7 @@
  * make it irrelevant.
  */
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
-import type { Suite } from '../../../properties/index.js'
+import type { Suite } from '../../../properties/kinds/index.js'
 import { isInheritedByChangedCode, originalsOfProperty } from '../../../properties/kinds/origin/index.js'
 import { findTitle, propertyTitle } from '../../../traces/index.js'
 import type { PropertyVerdict } from '../../judging/results.js'

@@ -6,13 +6,13 @@
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { declarationOf } from '../../../kernel/guards/index.js'
 import { canonicalText, isShipped, predicateOf, toJson } from '../../../kernel/index.js'
-import { type AnyProperty, propertiesFor, type Suite } from '../../../properties/index.js'
 import {
   type Exhaustive,
   exhaustiveExpectation,
   exhaustiveProperties,
   nameOfConfig,
 } from '../../../properties/internal.js'
+import { type AnyProperty, propertiesFor, type Suite } from '../../../properties/kinds/index.js'
 import { inheritedFrom, isInheritedByChangedCode, replacedRules } from '../../../properties/kinds/origin/index.js'
 import { propertyTitle } from '../../../traces/index.js'
 import { namesText, type Unexercised } from './unexercised.js'

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest'
 import { protocolChecker } from '../../../explore/exhaustive/model/protocol-instance.js'
 import { type AnyProtocol, vocabularyOf } from '../../../kernel/index.js'
 import { cassandraStore } from '../../../models/cassandra-store/index.js'
-import { propertiesFor } from '../../index.js'
 import { expectationIn } from '../../internal.js'
+import { propertiesFor } from '../../kinds/index.js'
 import { cassandraStoreSuite as suite } from './suite.js'
 
 const { variant } = vocabularyOf(cassandraStore)

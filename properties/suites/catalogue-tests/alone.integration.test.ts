@@ -3,7 +3,8 @@ import { expect, test } from 'vitest'
 import { Sampler } from '../../../explore/random/sample/sampler.js'
 import { protocolName } from '../../../kernel/index.js'
 import { oneIn, splitCases } from '../../../test/harness/long-cases.js'
-import { type AnyProperty, catalogue, isLiveness, propertiesFor } from '../../index.js'
+import { catalogue } from '../../index.js'
+import { type AnyProperty, isLiveness, propertiesFor } from '../../kinds/index.js'
 
 const FAMILIES = /^(raft|multi-paxos|quorum-store|multi-leader|crdt-.*|.*-saga|two-phase-commit|idempotent-sink)$/
 const RUNS_MAX = 10_000

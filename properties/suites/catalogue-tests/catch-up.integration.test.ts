@@ -12,7 +12,8 @@ import { raftMembership } from '../../../models/raft-membership/index.js'
 import { raftSnapshots } from '../../../models/raft-snapshots/index.js'
 import { replicaSet } from '../../../models/replica-set/index.js'
 import { zookeeper } from '../../../models/zookeeper/index.js'
-import { catalogue, propertiesFor } from '../../index.js'
+import { catalogue } from '../../index.js'
+import { propertiesFor } from '../../kinds/index.js'
 import { CATCHES_UP } from '../../oracles/catch-up.js'
 
 /** What the conditions below read of a state, a message or a context. */

@@ -3,7 +3,8 @@ import { describe, expect, test } from 'vitest'
 import { Sampler } from '../../../explore/index.js'
 import { catchModelError } from '../../../kernel/index.js'
 import { buildCluster } from '../../../kernel/system/index.js'
-import { catalogue, isLiveness, propertiesFor, type Suite } from '../../index.js'
+import { catalogue } from '../../index.js'
+import { isLiveness, propertiesFor, type Suite } from '../../kinds/index.js'
 
 const FAMILIES =
   /^(raft|raft-combined|multi-paxos|quorum-store|multi-leader|crdt-.*|.*-saga|two-phase-commit|idempotent-sink)$/

@@ -5,8 +5,9 @@ import { drawValues } from '../../../kernel/draws/index.js'
 import { type Run, System } from '../../../kernel/index.js'
 import { isThorough } from '../../../test/harness/thorough.js'
 import { accepted, configurations } from '../../../test/suites/configurations.js'
-import { type AnyProperty, catalogue, expectationOf, isLiveness, propertiesFor } from '../../index.js'
+import { catalogue } from '../../index.js'
 import { requiredOutcome } from '../../internal.js'
+import { type AnyProperty, expectationOf, isLiveness, propertiesFor } from '../../kinds/index.js'
 import { expectationIn } from '../../kinds/suite.js'
 
 const CONFIGURATIONS = isThorough ? 1000 : 8

@@ -6,7 +6,8 @@ import type { ViewOf } from '../../../kernel/index.js'
 import { changeFeed } from '../../../models/change-feed/index.js'
 import { CONTRACT_FIELDS, contractFieldsTable, IN_FLIGHT } from '../../../test/suites/contract-fields.js'
 import { fieldsReadByContract } from '../../../test/suites/field-reads.js'
-import { always, catalogue, everyStep, neverDecreases, suite } from '../../index.js'
+import { catalogue } from '../../index.js'
+import { always, everyStep, neverDecreases, suite } from '../../kinds/index.js'
 
 test.each(Object.entries(CONTRACT_FIELDS))(
   'the contract of %s reads the listed fields',

@@ -12,8 +12,9 @@ import { multiLeader } from '../../../models/multi-leader/index.js'
 import { orderSaga } from '../../../models/order-saga/index.js'
 import { Copy, noWriteBack, quorumStore } from '../../../models/quorum-store/index.js'
 import { silenceIsConsent, twoPhaseCommit } from '../../../models/two-phase-commit/index.js'
-import { catalogue, propertiesFor } from '../../index.js'
+import { catalogue } from '../../index.js'
 import { expectationIn } from '../../internal.js'
+import { propertiesFor } from '../../kinds/index.js'
 
 /** The safety properties of the contract that the protocol violates, although its base keeps them. */
 function broken(protocol: { readonly name: string }, config: string | object, states = 3_000): string[] {

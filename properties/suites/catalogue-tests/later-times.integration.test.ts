@@ -9,7 +9,7 @@ import { isSafety } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, ModelError, System } from '../../../kernel/index.js'
 import { oneIn, splitCases } from '../../../test/harness/long-cases.js'
 import { catalogue } from '../../catalogue.js'
-import type { AnyProperty, Suite } from '../../index.js'
+import type { AnyProperty, Suite } from '../../kinds/index.js'
 import { expectationIn, propertiesFor } from '../../kinds/suite.js'
 
 const OPTIONS = { states: 10_000, steps: 4_000, seed: 1, until: [], modelFile: null, shouldStop: () => false }

@@ -13,8 +13,9 @@ import { sample } from '../../../test/suites/sampling.js'
 import { settle } from '../../../traces/follow/index.js'
 import { fingerprintOf, recordTrace } from '../../../traces/record.js'
 import { replayTrace, systemOf } from '../../../traces/replay.js'
-import { type AnyProperty, catalogue, propertiesFor } from '../../index.js'
+import { catalogue } from '../../index.js'
 import { expectationIn } from '../../internal.js'
+import { type AnyProperty, propertiesFor } from '../../kinds/index.js'
 
 /** For each family, small configurations that together deliver every type of message. */
 const CONFIGS: Readonly<Record<string, readonly (string | object)[]>> = {

@@ -5,7 +5,8 @@ import { listRemedies } from '../../../explore/vary/config-patches.js'
 import { oneIn, splitCases } from '../../../test/harness/long-cases.js'
 import { isThorough } from '../../../test/harness/thorough.js'
 import { findCounterexample } from '../../../test/suites/remedies.js'
-import { type AnyProperty, catalogue, expectationOf, propertiesFor, type Suite } from '../../index.js'
+import { catalogue } from '../../index.js'
+import { type AnyProperty, expectationOf, propertiesFor, type Suite } from '../../kinds/index.js'
 
 /** Lowers only the minimum for remedies that the suite predicts to work. Each recheck still scales to its violation. */
 const OPTIONS = isThorough ? {} : { budget: { ...DEFAULT_RECHECK, confirming: { runs: 300, states: 3_000 } } }

@@ -5,8 +5,9 @@ import { type AnyProtocol, vocabularyOf } from '../../../kernel/index.js'
 import { multiLeader } from '../../../models/multi-leader/index.js'
 import { minorityQuorum, noQuery, quorumStore } from '../../../models/quorum-store/index.js'
 import { raft } from '../../../models/raft/index.js'
-import { catalogue, propertiesFor } from '../../index.js'
+import { catalogue } from '../../index.js'
 import { expectationIn } from '../../internal.js'
+import { propertiesFor } from '../../kinds/index.js'
 import { multiLeaderSuite } from '../multi-leader/suite.js'
 
 const read = { f: 'read', key: 'x' }

@@ -6,7 +6,7 @@ import { logInMemory, orchestratedSaga } from '../../../models/orchestrated-saga
 import { orderSaga, type Status } from '../../../models/order-saga/index.js'
 import { expectCaught } from '../../../test/suites/caught.js'
 import { brokenPromises } from '../../../test/suites/contract-alone.js'
-import { propertiesFor } from '../../index.js'
+import { propertiesFor } from '../../kinds/index.js'
 import { orchestratedSagaSuite } from '../orchestrated-saga/suite.js'
 import { orderSagaSuite } from '../order-saga/suite.js'
 

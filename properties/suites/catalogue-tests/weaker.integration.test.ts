@@ -4,7 +4,8 @@ import { applyMutant, type Mutant } from '../../../explore/analyses/mutation/ind
 import { type AnyProtocol, vocabularyOf } from '../../../kernel/index.js'
 import { orchestratedSaga } from '../../../models/orchestrated-saga/index.js'
 import { expected, sample } from '../../../test/suites/sampling.js'
-import { always, catalogue, propertiesOf, type Suite, suite } from '../../index.js'
+import { catalogue, propertiesOf } from '../../index.js'
+import { always, type Suite, suite } from '../../kinds/index.js'
 
 const shipped = (name: string): Suite => catalogue.find(({ protocol }) => protocol.name === name)!
 

@@ -6,7 +6,7 @@ import { type AnyProtocol, System, vocabularyOf } from '../../../kernel/index.js
 import { type Config, changeFeed, idOf, type Request } from '../../../models/change-feed/index.js'
 import { Revision } from '../../../models/change-feed/revisions.js'
 import { describeSuite, sample } from '../../../test/suites/sampling.js'
-import { propertiesFor } from '../../index.js'
+import { propertiesFor } from '../../kinds/index.js'
 import { writesSurvive } from './contract.js'
 import { changeFeedSuite } from './suite.js'
 

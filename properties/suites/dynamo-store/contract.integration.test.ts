@@ -4,8 +4,8 @@ import { protocolChecker } from '../../../explore/exhaustive/model/protocol-inst
 import { isSafety } from '../../../kernel/base/property-kinds/index.js'
 import { dynamoStore, next, variant } from '../../../models/dynamo-store/index.js'
 import { sample } from '../../../test/suites/sampling.js'
-import { propertiesFor } from '../../index.js'
 import { expectationIn } from '../../internal.js'
+import { propertiesFor } from '../../kinds/index.js'
 import { dynamoStoreSuite } from './suite.js'
 
 const contractIn = (config: string) => propertiesFor(dynamoStoreSuite, config).filter(({ lemma }) => !lemma)

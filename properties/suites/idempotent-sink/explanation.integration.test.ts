@@ -3,7 +3,8 @@ import { expect, test } from 'vitest'
 import { check } from '../../../api/check.js'
 import { vocabularyOf } from '../../../kernel/index.js'
 import { idempotentSink } from '../../../models/idempotent-sink/index.js'
-import { propertiesOf, suite } from '../../index.js'
+import { propertiesOf } from '../../index.js'
+import { suite } from '../../kinds/index.js'
 
 test('a delivery that rewinds the offset is a violation only once the count is wrong', async () => {
   const { variant, next } = vocabularyOf(idempotentSink)

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { check, exhaust } from '../../../api/index.js'
 import { multiLeader, type Revision, variant } from '../../../models/multi-leader/index.js'
-import { suite } from '../../index.js'
+import { suite } from '../../kinds/index.js'
 import { multiLeaderSuite } from './suite.js'
 
 type Order = (a: Revision, b: Revision) => boolean

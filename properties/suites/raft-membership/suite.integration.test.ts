@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { searchOf } from '../../../explore/exhaustive/index.js'
 import { type AnyView, Run, System, toJson, viewOf } from '../../../kernel/index.js'
 import { expected, sample } from '../../../test/suites/sampling.js'
-import { type AnyProperty, type Suite, sometimes } from '../../index.js'
+import { type AnyProperty, type Suite, sometimes } from '../../kinds/index.js'
 import { raftSnapshotsSuite } from '../raft-snapshots/suite.js'
 import { raftMembershipSuite } from './suite.js'
 

@@ -3,7 +3,7 @@ import { exhaustVerdictOf, searchOf } from '../../../explore/exhaustive/index.js
 import { type AnyProtocol, vocabularyOf } from '../../../kernel/index.js'
 import { announce, xaCommit } from '../../../models/xa-commit/index.js'
 import { describeSuite } from '../../../test/suites/sampling.js'
-import { propertiesFor } from '../../index.js'
+import { propertiesFor } from '../../kinds/index.js'
 import { xaCommitSuite } from './suite.js'
 
 describe('random runs', { tags: ['long'] }, () => describeSuite(xaCommitSuite, 1000))

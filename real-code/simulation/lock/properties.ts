@@ -1,7 +1,7 @@
 /** The properties of a lock. They read only what its processes are told, so they fit any way of storing it. */
 import { guardState, makeWarning } from '../../../kernel/guards/index.js'
 import type { AnyView, NodeId } from '../../../kernel/index.js'
-import { always, type Property, sometimes } from '../../../properties/index.js'
+import { always, type Property, sometimes } from '../../../properties/kinds/index.js'
 import { Facts, observeLock } from './facts.js'
 import { type LockProbe, lookAhead, showOf } from './look-ahead.js'
 import { PauseRules } from './pause.js'

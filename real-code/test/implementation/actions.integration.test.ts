@@ -2,7 +2,7 @@
 import { Record } from 'immutable'
 import { expect, test } from 'vitest'
 import { type AnyProtocol, type AnyView, type Json, replayExactly, System, vocabulary } from '../../../kernel/index.js'
-import { always } from '../../../properties/index.js'
+import { always } from '../../../properties/kinds/index.js'
 import { replayTrace, systemOf } from '../../../traces/index.js'
 import { recordTrace } from '../../../traces/record.js'
 import {

@@ -3,7 +3,7 @@
 import { randomUUIDv7 } from 'node:crypto'
 import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../../api/index.js'
-import { always, suite } from '../../../properties/index.js'
+import { always, suite } from '../../../properties/kinds/index.js'
 import { faultline, fileWith } from '../../../test/cli/run.js'
 import { implemented, inProcess, replicated } from '../../implementation/index.js'
 import { request } from '../../simulation/index.js'

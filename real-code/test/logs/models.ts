@@ -3,7 +3,7 @@ import { List, Record } from 'immutable'
 import { linearizable, specifications } from '../../../checkers/index.js'
 import { always, type Faults, history, type OpId, suite, type ViewOf, vocabulary } from '../../../index.js'
 import { anyValue, between, choose, each, oneOf, range, variables } from '../../../kernel/machine/index.js'
-import { machineSuite, noDeadlock } from '../../../properties/index.js'
+import { machineSuite, noDeadlock } from '../../../properties/kinds/index.js'
 
 const { role, next, send, complete, protocol } = vocabulary<{
   role: 'front' | 'cache'

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { exhaust } from '../../../api/index.js'
 import type { AnyView } from '../../../kernel/index.js'
-import { always, suite } from '../../../properties/index.js'
+import { always, suite } from '../../../properties/kinds/index.js'
 import { redis } from '../../simulation/index.js'
 import { scripted } from './redis-scripts.js'
 

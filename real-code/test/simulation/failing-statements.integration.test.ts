@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../../api/index.js'
 import type { AnyView } from '../../../kernel/index.js'
-import { always, suite } from '../../../properties/index.js'
+import { always, suite } from '../../../properties/kinds/index.js'
 import { postgres, redis } from '../../simulation/index.js'
 import { type SqlScripts, scriptSimulation } from './postgres/scripts.js'
 import { scripted, simulate } from './redis-scripts.js'

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { drawTrace } from '../../../api/traces.js'
 import type { AnyView } from '../../../kernel/index.js'
-import { always } from '../../../properties/index.js'
+import { always } from '../../../properties/kinds/index.js'
 import type { Trace } from '../../../traces/index.js'
 import { fieldIn, searchSimulation, simulateSource } from './inline-program.js'
 

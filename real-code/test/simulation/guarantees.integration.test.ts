@@ -1,7 +1,7 @@
 /** What results assume of the built-in services. */
 import { expect, test } from 'vitest'
 import { exhaust } from '../../../api/index.js'
-import { suite } from '../../../properties/index.js'
+import { suite } from '../../../properties/kinds/index.js'
 import { assumptionPhrases } from '../../../runner/check/wording/index.js'
 import { keyValueStore, messageQueue, transactionalStore } from '../../simulation/index.js'
 import { simulateSource } from './inline-program.js'

@@ -7,7 +7,7 @@ import { exhaustVerdictOf } from '../../../explore/exhaustive/explicit/conclude.
 import { searchOf } from '../../../explore/exhaustive/index.js'
 import { type AnyProtocol, type AnyView, type State, System, viewOf } from '../../../kernel/index.js'
 import { resolveWarnings } from '../../../kernel/user-code/diagnostics.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { suite } from '../../../properties/kinds/suite.js'
 import { simulation } from '../../simulation/index.js'
 import type { ErasedOptions } from '../../simulation/scenario.js'

@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest'
 import { drawTrace } from '../../../api/traces.js'
 import type { AnyProtocol, AnyView } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { always, finallyHolds } from '../../../properties/kinds/property.js'
 import { simulation } from '../../simulation/index.js'
 import type { ErasedOptions } from '../../simulation/scenario.js'

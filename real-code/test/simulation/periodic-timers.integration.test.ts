@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { Sampler } from '../../../explore/random/sample/sampler.js'
 import { hasEndlessTimers } from '../../../explore/walks/background.js'
 import { type AnyProtocol, type AnyView, System } from '../../../kernel/index.js'
-import { type AnyProperty, always, finallyHolds } from '../../../properties/index.js'
+import { type AnyProperty, always, finallyHolds } from '../../../properties/kinds/index.js'
 import { partitionedLog } from '../../simulation/index.js'
 import { fieldIn, observedValues, simulateSource } from './inline-program.js'
 

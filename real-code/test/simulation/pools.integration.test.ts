@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest'
 import type { AnyProtocol, AnyView } from '../../../kernel/index.js'
-import { always } from '../../../properties/index.js'
+import { always } from '../../../properties/kinds/index.js'
 import { LONG } from '../../../test/cli/run.js'
 import { postgres, simulation } from '../../simulation/index.js'
 import { fieldIn, searchSimulation } from './inline-program.js'

@@ -2,7 +2,7 @@
 import type { List, Map } from 'immutable'
 import { expect, test } from 'vitest'
 import type { AnyView } from '../../../kernel/index.js'
-import { always } from '../../../properties/index.js'
+import { always } from '../../../properties/kinds/index.js'
 import { postgres, redis } from '../../simulation/index.js'
 import { searchSimulation, simulateSource } from './inline-program.js'
 

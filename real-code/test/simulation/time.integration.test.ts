@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { SymbolicChecker } from '../../../explore/exhaustive/symbolic/index.js'
 import { type AnyView, replayExactly, System } from '../../../kernel/index.js'
-import { always } from '../../../properties/index.js'
+import { always } from '../../../properties/kinds/index.js'
 import { keyValueStore } from '../../simulation/index.js'
 import { fieldIn, observedValues, reachableStates, searchSimulation, simulateSource } from './inline-program.js'
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest'
 import { check, exhaust } from '../../../api/index.js'
 import type { AnyView } from '../../../kernel/index.js'
-import { always, suite } from '../../../properties/index.js'
+import { always, suite } from '../../../properties/kinds/index.js'
 import { keyValueStore } from '../../simulation/index.js'
 import { simulateSource } from './inline-program.js'
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { buildCounterexample } from '../../../explore/counterexamples/counterexample.js'
 import { Sampler } from '../../../explore/index.js'
 import type { AnyView } from '../../../kernel/index.js'
-import { always } from '../../../properties/index.js'
+import { always } from '../../../properties/kinds/index.js'
 import type { Trace } from '../../../traces/index.js'
 import { simulateSource } from './inline-program.js'
 

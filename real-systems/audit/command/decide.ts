@@ -4,7 +4,7 @@
  */
 import { latenciesOf } from '../../../explore/index.js'
 import { type Budgets, ModelError, System } from '../../../kernel/index.js'
-import type { Suite } from '../../../properties/index.js'
+import type { Suite } from '../../../properties/kinds/index.js'
 import type { FaultBudgets } from '../../../runner/loading/index.js'
 import type { Question } from '../index.js'
 import { type AuditAnswer, undecided } from './answer.js'

@@ -29,7 +29,7 @@ import {
   type SystemOptions,
 } from '../../../kernel/index.js'
 import { budgetsJson } from '../../../kernel/system/index.js'
-import type { AnyProperty, Suite } from '../../../properties/index.js'
+import type { AnyProperty, Suite } from '../../../properties/kinds/index.js'
 import type { Question } from '../index.js'
 import { type AuditAnswer, undecided } from './answer.js'
 

@@ -1,6 +1,6 @@
 /** The trial of statements in one configuration: a short check of the properties that could show the same bug. */
 import { isLiveness, isReachability } from '../../../kernel/base/property-kinds/index.js'
-import { type AnyProperty, propertiesFor } from '../../../properties/index.js'
+import { type AnyProperty, propertiesFor } from '../../../properties/kinds/index.js'
 import type { Statements } from '../../loading/statements.js'
 import { expected, type Target } from '../../loading/targets.js'
 import type { JobRunner } from '../../workers/deadline.js'

@@ -1,5 +1,5 @@
 /** Moves a target into the trial of some statements, and brings back a failure that survives them. */
-import type { AnyProperty, Suite } from '../../../properties/index.js'
+import type { AnyProperty, Suite } from '../../../properties/kinds/index.js'
 import type { Trace } from '../../../traces/index.js'
 import { type Statements, suiteAssuming } from '../../loading/statements.js'
 import type { Target } from '../../loading/targets.js'

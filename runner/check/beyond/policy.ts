@@ -4,7 +4,7 @@
  */
 import { isReachability, isSafety } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, isShipped, modelKind, predicateOf } from '../../../kernel/index.js'
-import { type AnyProperty, propertiesFor, type Suite } from '../../../properties/index.js'
+import { type AnyProperty, propertiesFor, type Suite } from '../../../properties/kinds/index.js'
 import { isUntouchedCopy } from '../../loading/copies.js'
 import { expected, isGeneral, type Target } from '../../loading/targets.js'
 import { limitAt, PHASE_BUDGETS } from '../budgets.js'

@@ -1,5 +1,5 @@
 /** Gives the generated worlds and the raised bounds of a check their turns, as `policy.ts` orders them. */
-import type { AnyProperty, Suite } from '../../../properties/index.js'
+import type { AnyProperty, Suite } from '../../../properties/kinds/index.js'
 import { expected } from '../../loading/targets.js'
 import { withAssumptionsTried } from '../assuming/beyond-trial.js'
 import { isMisjudged } from '../direct-runs.js'

@@ -5,7 +5,7 @@
 import type { ShortEffort } from '../../../explore/analyses/blame/index.js'
 import type { PropertyVerdict } from '../../../explore/index.js'
 import { isQuiescenceProperty, isReachability, isScript } from '../../../kernel/base/property-kinds/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { Trace } from '../../../traces/index.js'
 import type { FaultBudgets } from '../../loading/fault-budgets.js'
 import { expected, type Target } from '../../loading/targets.js'

@@ -2,7 +2,7 @@
 
 import { loadSource } from '../../../kernel/guards/index.js'
 import { type AnyProtocol, type ErasedRole, protocolName } from '../../../kernel/index.js'
-import type { Suite } from '../../../properties/index.js'
+import type { Suite } from '../../../properties/kinds/index.js'
 import { replacedRules } from '../../../properties/kinds/origin/index.js'
 import { changedBaseOf } from '../../loading/index.js'
 import { modelFiles } from '../../loading/model-files.js'

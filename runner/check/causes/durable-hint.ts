@@ -1,8 +1,8 @@
 /** Finds the fields that should be durable, and tells the recheck what the suite promises. */
 import { findDurableFields } from '../../../explore/analyses/causes/index.js'
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
-import { type AnyProperty, propertiesFor } from '../../../properties/index.js'
 import { expectationIn, expectedReason } from '../../../properties/internal.js'
+import { type AnyProperty, propertiesFor } from '../../../properties/kinds/index.js'
 import type { DurableFields, Trace } from '../../../traces/index.js'
 import type { LoadedModel } from '../../loading/instrumented-model.js'
 import { restoreSetting } from '../counterexamples/advice-worker.js'

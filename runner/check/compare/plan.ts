@@ -8,7 +8,7 @@
 import { resolve } from 'node:path'
 import { shownNames } from '../../../kernel/base/index.js'
 import { type AnyProtocol, modelKind, PROTOCOL_KIND, protocolName } from '../../../kernel/index.js'
-import type { Suite } from '../../../properties/index.js'
+import type { Suite } from '../../../properties/kinds/index.js'
 import { expectApplicableFaults, type FaultBudgets } from '../../loading/fault-budgets.js'
 import { findByName, type ProtocolReference, protocolIn } from '../../loading/find-protocol.js'
 import { isShippedName, parseModelSpecifier } from '../../loading/model-specifier.js'

@@ -9,7 +9,7 @@ import {
   uncheckedAdvice,
 } from '../../../explore/analyses/advice/index.js'
 import { BUDGETS, ModelError, System } from '../../../kernel/index.js'
-import type { Suite } from '../../../properties/index.js'
+import type { Suite } from '../../../properties/kinds/index.js'
 import { systemOf, type Trace } from '../../../traces/index.js'
 import { runWithWatchdog } from '../../workers/watchdog.js'
 

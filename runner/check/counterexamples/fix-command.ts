@@ -1,7 +1,7 @@
 /** Gives a verified remedy the command that checks it: the same property and faults, in the changed configuration. */
 import type { RemedyAdvice } from '../../../explore/analyses/advice/index.js'
 import { diffConfig } from '../../../explore/vary/index.js'
-import { propertiesFor } from '../../../properties/index.js'
+import { propertiesFor } from '../../../properties/kinds/index.js'
 import { applicableFaults, type FaultBudgets } from '../../loading/fault-budgets.js'
 import type { Target } from '../../loading/targets.js'
 import { isLosslessJson } from '../../options/option-types.js'

@@ -12,9 +12,9 @@ import {
 import { listText } from '../../../kernel/base/index.js'
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { isShipped, predicateOf, protocolName } from '../../../kernel/index.js'
-import type { AnyProperty, Suite } from '../../../properties/index.js'
 import { expectedReason, nameOfConfig, requiredOutcome } from '../../../properties/internal.js'
 import { acceptsByName } from '../../../properties/kinds/accepted-anomalies/index.js'
+import type { AnyProperty, Suite } from '../../../properties/kinds/index.js'
 import { functionAdvice, type ListOption, silentLists } from '../../../properties/kinds/name-lists/index.js'
 import {
   baseOfProperty,

@@ -5,7 +5,7 @@
 import type { FirstSearchResult } from '../../../explore/random/first/index.js'
 import type { PathStep } from '../../../explore/random/guided/index.js'
 import { modelKind } from '../../../kernel/index.js'
-import type { Suite } from '../../../properties/index.js'
+import type { Suite } from '../../../properties/kinds/index.js'
 import { hasFileToCopy } from '../../loading/fresh-copy.js'
 import { isGeneral, type Target } from '../../loading/targets.js'
 import { wireTarget } from '../../loading/wire-target.js'

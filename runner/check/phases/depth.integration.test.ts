@@ -1,7 +1,7 @@
 import { Record } from 'immutable'
 import { expect, test } from 'vitest'
 import { type OpId, type ViewOf, vocabulary } from '../../../kernel/index.js'
-import { always, finallyHolds } from '../../../properties/index.js'
+import { always, finallyHolds } from '../../../properties/kinds/index.js'
 import { suite } from '../../../properties/kinds/suite.js'
 import { checkInProcess } from '../../../test/api/check-in-process.js'
 import type { CheckFlags } from '../options.js'

@@ -1,7 +1,7 @@
 import { Map, Record } from 'immutable'
 import { expect, test } from 'vitest'
 import { type NodeId, type ViewOf, vocabulary } from '../../../kernel/index.js'
-import { always, finallyHolds, type Property } from '../../../properties/index.js'
+import { always, finallyHolds, type Property } from '../../../properties/kinds/index.js'
 import { suite } from '../../../properties/kinds/suite.js'
 import { checkInProcess } from '../../../test/api/check-in-process.js'
 import { PHASE_BUDGETS } from '../budgets.js'

@@ -11,7 +11,7 @@
  */
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { modelKind } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { answerTo, SHRINK_GRACE } from '../../workers/deadline.js'
 import type { CheckPhase } from '../check-state.js'
 import { breaksContract } from '../goal.js'

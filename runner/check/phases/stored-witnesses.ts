@@ -11,7 +11,7 @@
  */
 import type { WitnessFact } from '../../../explore/verdicts/ledger/index.js'
 import { isReachability } from '../../../kernel/base/property-kinds/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { expected } from '../../loading/targets.js'
 import { tryJob } from '../../workers/deadline.js'
 import type { CheckPhase, CheckState } from '../check-state.js'

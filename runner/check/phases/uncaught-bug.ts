@@ -9,7 +9,7 @@
  */
 import { DEPTH_DEFAULT } from '../../../explore/index.js'
 import { isSafety } from '../../../kernel/base/property-kinds/index.js'
-import { propertiesFor } from '../../../properties/index.js'
+import { propertiesFor } from '../../../properties/kinds/index.js'
 import { count } from '../../../traces/render/index.js'
 import { expectationAt } from '../../loading/targets.js'
 import { isHarmlessBug } from '../../summary/index.js'

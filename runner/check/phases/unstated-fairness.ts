@@ -8,8 +8,8 @@
 
 import { assumptionAdviceText, valueLiteral } from '../../../kernel/base/assumption-advice/index.js'
 import { listText } from '../../../kernel/base/index.js'
-import { propertiesFor, type Suite } from '../../../properties/index.js'
 import { expectationIn } from '../../../properties/internal.js'
+import { propertiesFor, type Suite } from '../../../properties/kinds/index.js'
 import type { SharedPhase, SharedState } from '../check-state.js'
 
 /** Each action costs a trial in each configuration. */

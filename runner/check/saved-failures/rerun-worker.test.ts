@@ -4,7 +4,7 @@ import { buildCounterexample } from '../../../explore/counterexamples/counterexa
 import { DEPTH_DEFAULT, Sampler } from '../../../explore/index.js'
 import { rolloutScheduler } from '../../../explore/walks/schedulers/index.js'
 import type { AnyView } from '../../../kernel/index.js'
-import { always } from '../../../properties/index.js'
+import { always } from '../../../properties/kinds/index.js'
 import { planted } from '../../../test/protocols/planted.js'
 import type { WireTarget } from '../../loading/wire-target.js'
 import { rerunFailure } from './rerun-worker.js'

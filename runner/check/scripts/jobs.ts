@@ -3,7 +3,7 @@
 import type { ContinuationRequest, ScriptFinding, ScriptResult, ScriptVerdict } from '../../../explore/scripts/index.js'
 import type { DiagnosticReport } from '../../../kernel/guards/index.js'
 import type { ExtendedClock } from '../../../kernel/system/time/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { WireTarget } from '../../loading/wire-target.js'
 import { awaitJob, SHRINK_GRACE } from '../../workers/deadline.js'
 import type { WorkerPool } from '../../workers/pool.js'

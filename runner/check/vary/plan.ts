@@ -6,7 +6,7 @@
 import type { ScenarioPins } from '../../../explore/vary/index.js'
 import { isScript } from '../../../kernel/base/property-kinds/index.js'
 import { settingsToFields } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { propertyTitle } from '../../../traces/index.js'
 import { applicableFaults } from '../../loading/fault-budgets.js'
 import { selectedNames, selectorFor } from '../../loading/property-selection.js'

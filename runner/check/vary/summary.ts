@@ -3,7 +3,7 @@
  * only random runs, so no pass counts as a proof, and liveness properties are reported as left out.
  */
 import { isUnexpected } from '../../../explore/vary/index.js'
-import { isLiveness } from '../../../properties/index.js'
+import { isLiveness } from '../../../properties/kinds/index.js'
 import { UsageError } from '../../platform/errors.js'
 import type { RunSummary } from '../../summary/index.js'
 import type { CheckContext } from '../report-context.js'

@@ -16,7 +16,7 @@ import {
 import { listText } from '../../../kernel/base/index.js'
 import { isReachability, isSafety } from '../../../kernel/base/property-kinds/index.js'
 import type { Budgets } from '../../../kernel/index.js'
-import { propertiesFor } from '../../../properties/index.js'
+import { propertiesFor } from '../../../properties/kinds/index.js'
 import { count } from '../../../traces/render/index.js'
 import { ALL_SAFETY, selectsAllSafety } from '../../loading/property-selection.js'
 import { shellCommand } from '../../platform/shell-command.js'

@@ -1,6 +1,6 @@
 /** Searches beyond the named configurations of a suite without a full check of them, for `--vary` and for a test of its own. */
 
-import type { Suite } from '../../../properties/index.js'
+import type { Suite } from '../../../properties/kinds/index.js'
 import type { WorkerPool } from '../../workers/pool.js'
 import type { Stop } from '../../workers/stop.js'
 import { withinLimit } from '../../workers/within-limit.js'

@@ -5,7 +5,7 @@
  */
 import { isChangedAnswer } from '../../../explore/vary/index.js'
 import { ModelError } from '../../../kernel/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { Target } from '../../loading/targets.js'
 import { wireTarget } from '../../loading/wire-target.js'
 import { answerTo, type JobRunner, SHRINK_GRACE } from '../../workers/deadline.js'

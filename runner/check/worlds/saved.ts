@@ -5,7 +5,7 @@
 import { resolve } from 'node:path'
 import { canonicalText, catchModelError, type Json, ModelError, toJson } from '../../../kernel/index.js'
 import { buildCluster } from '../../../kernel/system/index.js'
-import type { AnyProperty, Suite } from '../../../properties/index.js'
+import type { AnyProperty, Suite } from '../../../properties/kinds/index.js'
 import { boundLimitsOf, isWithinBounds, isWithinLimits } from '../../../properties/kinds/world-limits/index.js'
 import type { Target } from '../../loading/targets.js'
 import { type DatabaseEntry, modelFileOf, readEntries, retireEntry } from '../saved-failures/entries.js'

@@ -15,7 +15,7 @@ import {
 import { isLiveness, isReachability } from '../../../kernel/base/property-kinds/index.js'
 import { catchModelError, ModelError } from '../../../kernel/index.js'
 import { buildCluster } from '../../../kernel/system/index.js'
-import type { AnyProperty } from '../../../properties/index.js'
+import type { AnyProperty } from '../../../properties/kinds/index.js'
 import { withTimeOfRun } from '../../loading/leaping-target.js'
 import type { Target } from '../../loading/targets.js'
 import { wireTarget } from '../../loading/wire-target.js'

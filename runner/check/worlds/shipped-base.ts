@@ -1,7 +1,7 @@
 /** Finds the shipped model that could have a suite's failure too. Such a failure is not the user's, and so does not count. */
 import { hasOwnCode } from '../../../explore/direct/index.js'
 import { type AnyProtocol, isShipped } from '../../../kernel/index.js'
-import type { AnyProperty, Suite } from '../../../properties/index.js'
+import type { AnyProperty, Suite } from '../../../properties/kinds/index.js'
 import { baseOfProperty, isRepaired } from '../../../properties/kinds/origin/index.js'
 import { changedBaseOf } from '../../loading/changed-base.js'
 

@@ -21,7 +21,11 @@ const COMMAND_KEY = 'faultline.command'
 
 /** Worker threads inherit the command. It is undefined in those of the library, and for `--version`. */
 function currentCommand(): unknown {
-  if (isMainThread) setEnvironmentData(COMMAND_KEY, process.argv.slice(2).find((word) => /^[a-z]+$/.test(word)))
+  if (isMainThread)
+    setEnvironmentData(
+      COMMAND_KEY,
+      process.argv.slice(2).find((word) => /^[a-z]+$/.test(word)),
+    )
   return getEnvironmentData(COMMAND_KEY)
 }
 

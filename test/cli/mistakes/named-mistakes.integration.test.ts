@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { type CheckOutput, check } from '../../../api/index.js'
 import { oneOf, variables } from '../../../kernel/machine/index.js'
-import { always, machineSuite } from '../../../properties/index.js'
+import { always, machineSuite } from '../../../properties/kinds/index.js'
 import { faultline, fileWith } from '../run.js'
 
 const LIBRARY = `export const Status = { reserved: 'reserved', reversed: 'reversed' }

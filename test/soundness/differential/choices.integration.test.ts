@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest'
 import { check, exhaust } from '../../../api/index.js'
 import { choose, oneOf, range, variables } from '../../../kernel/machine/index.js'
-import { always, eventually, everyStep, leadsTo, machineSuite, sometimes } from '../../../properties/index.js'
+import { always, eventually, everyStep, leadsTo, machineSuite, sometimes } from '../../../properties/kinds/index.js'
 import { tries } from '../../harness/thorough.js'
 import { randomSource } from '../../protocols/runs.js'
 

@@ -1,6 +1,13 @@
 /** Properties of a mixed protocol whose answers follow from the reference semantics alone. */
 import type { AnyProtocol, AnyView, Clock } from '../../../kernel/index.js'
-import { type AnyProperty, always, eventually, everyStep, finallyHolds, sometimes } from '../../../properties/index.js'
+import {
+  type AnyProperty,
+  always,
+  eventually,
+  everyStep,
+  finallyHolds,
+  sometimes,
+} from '../../../properties/kinds/index.js'
 import { Reference } from '../../reference/implementation.js'
 import { canonical, type ReferenceState } from '../../reference/state.js'
 import type { NaiveResult } from '../oracle.js'

@@ -13,7 +13,7 @@ import {
   finallyHolds,
   leadsTo,
   sometimes,
-} from '../../../properties/index.js'
+} from '../../../properties/kinds/index.js'
 import { erased } from '../../protocols/minimal.js'
 
 type Operation = { f: 'read' | 'spin' | 'stop' | 'wait' } | { f: 'write'; value: number }

@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest'
 import { check, exhaust, replay } from '../../../api/index.js'
 import { isLiveness, isReachability } from '../../../kernel/base/property-kinds/index.js'
-import { type AnyProperty, suite } from '../../../properties/index.js'
+import { type AnyProperty, suite } from '../../../properties/kinds/index.js'
 import { tries } from '../../harness/thorough.js'
 import { precedence, written } from '../../reference/state.js'
 import { searchNaively } from '../oracle.js'

@@ -1,7 +1,7 @@
 /** The outline source of a cluster. */
 import { classifyProperty, isInvariant } from '../../../../kernel/base/property-kinds/index.js'
 import { BUDGETS, describe, type Json, type ScheduledEvent, type State } from '../../../../kernel/index.js'
-import type { AnyProperty } from '../../../../properties/index.js'
+import type { AnyProperty } from '../../../../properties/kinds/index.js'
 import { eventName } from '../../../../traces/index.js'
 import type { Judge } from '../../../judging/judge.js'
 import type { ClusterSpace } from '../../../state-space/cluster-space.js'

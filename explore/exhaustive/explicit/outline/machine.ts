@@ -1,7 +1,7 @@
 /** The outline source of a plain machine. */
 
 import { isInvariant } from '../../../../kernel/base/property-kinds/index.js'
-import type { MachineProperty } from '../../../../properties/index.js'
+import type { MachineProperty } from '../../../../properties/kinds/index.js'
 import { actionWords } from '../../../../traces/machine/index.js'
 import type { MachineRowModel } from '../../../engine/machine-rows.js'
 import type { States } from '../../../state-space/states.js'

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { oneOf, range, variables } from '../../../../kernel/machine/index.js'
 import { twoPhaseCommit } from '../../../../models/two-phase-commit/index.js'
-import { type AnyProperty, always, machineSuite } from '../../../../properties/index.js'
+import { type AnyProperty, always, machineSuite } from '../../../../properties/kinds/index.js'
 import { counters, erased } from '../../../../test/protocols/minimal.js'
 import { exhaustMachine } from '../../../../test/searches/machines.js'
 import { type ProtocolSearchOptions, protocolChecker } from '../../model/protocol-instance.js'

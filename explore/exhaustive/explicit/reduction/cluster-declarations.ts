@@ -13,7 +13,7 @@ import {
   type State,
 } from '../../../../kernel/index.js'
 import { InapplicableReduction, ReductionError, type ReductionName } from '../../../../kernel/system/index.js'
-import type { AnyProperty } from '../../../../properties/index.js'
+import type { AnyProperty } from '../../../../properties/kinds/index.js'
 import type { Judge } from '../../../judging/judge.js'
 import { GeneralStepJudge, NodeStepJudge, type StepJudge } from '../../../judging/steps/index.js'
 import { SymmetryCheck } from './check-symmetry.js'

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { canonicalText, compareJson, type Json } from '../../../../kernel/index.js'
 import { each, oneOf, subsetOf, variables } from '../../../../kernel/machine/index.js'
-import { always, type MachineSuite, machineSuite, type Property } from '../../../../properties/index.js'
+import { always, type MachineSuite, machineSuite, type Property } from '../../../../properties/kinds/index.js'
 import { machineSpecs } from '../../../../properties/suites/specs/index.js'
 import { exhaustMachine, type MachineSearchOptions } from '../../../../test/searches/machines.js'
 import { permutations } from '../../../state-space/permutations.js'

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest'
 import { isQuiescent, ModelError, System } from '../../../../kernel/index.js'
 import type { RoleDefinition } from '../../../../kernel/vocabulary/vocabulary.js'
-import { type AnyProperty, always } from '../../../../properties/index.js'
+import { type AnyProperty, always } from '../../../../properties/kinds/index.js'
 import { erased, type Toy, type ToyOptions, type ToyState, toy, toyWords } from '../../../../test/protocols/minimal.js'
 import { replayTrace } from '../../../../traces/index.js'
 import { type ProtocolSearchOptions, protocolChecker } from '../../model/protocol-instance.js'

@@ -1,6 +1,7 @@
 /** The savings from reductions in Raft, where most states differ only in dead messages or node names. */
 import { describe, expect, test } from 'vitest'
-import { catalogue, isLiveness, propertiesFor } from '../../../../properties/index.js'
+import { catalogue } from '../../../../properties/index.js'
+import { isLiveness, propertiesFor } from '../../../../properties/kinds/index.js'
 import { protocolChecker } from '../../model/protocol-instance.js'
 import type { Reductions } from './reduced-space.js'
 

@@ -2,7 +2,7 @@
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import type { AnyView } from '../../../../kernel/index.js'
-import { finallyHolds } from '../../../../properties/index.js'
+import { finallyHolds } from '../../../../properties/kinds/index.js'
 import { partitionedLog } from '../../../simulation/index.js'
 import { fieldIn, observedValues, searchSimulation, simulateSource } from '../inline-program.js'
 
