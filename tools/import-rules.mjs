@@ -4,7 +4,10 @@ import { CATALOGUE_IMPORTERS, EXCEPTIONS, FOLDERS, LAYERS, LEAF_IMPORTERS, SUBLA
 
 const TOP_LEVEL = Object.keys(FOLDERS)
 const LEAVES = TOP_LEVEL.filter((folder) => FOLDERS[folder].isLeaf)
-const CORE = TOP_LEVEL.slice(0, TOP_LEVEL.indexOf(LEAVES[0]))
+/** The folders of the core that may import `properties/`. */
+const ABOVE_PROPERTIES = TOP_LEVEL.slice(TOP_LEVEL.indexOf('properties') + 1, TOP_LEVEL.indexOf(LEAVES[0])).filter(
+  (folder) => FOLDERS[folder].imports === undefined,
+)
 const ORDERS = {
   ...Object.fromEntries(Object.entries(LAYERS).map(([folder, layers]) => [folder, Object.keys(layers)])),
   ...SUBLAYERS,
@@ -73,12 +76,12 @@ function layerPatterns(path) {
 
 function patternsOf(path, overrides = EXCEPTIONS[path]) {
   const [top] = path.split('/')
-  const mayImportCatalogue = top === 'properties' || !CORE.includes(top) || CATALOGUE_IMPORTERS.includes(path)
+  const excludesCatalogue = ABOVE_PROPERTIES.includes(top) && !CATALOGUE_IMPORTERS.includes(path)
   return [
     folderPattern(path, top, { ...FOLDERS[top], ...overrides }),
     entryFilePattern(path),
     ...layerPatterns(path),
-    ...(mayImportCatalogue ? [] : [CATALOGUE_PATTERN]),
+    ...(excludesCatalogue ? [CATALOGUE_PATTERN] : []),
   ]
 }
 

@@ -80,12 +80,14 @@ export function withoutFacade(sources: readonly Source[]): string[] {
  * names, and the rest is not product code.
  */
 const OWN_NAMESPACE = /^(models|tools|examples|site)\/|\/(wasm|environment\/library|testing|reference|template)\//
+/** The image has this file in place of another, with the same exports. */
+const IMAGE_SUBSTITUTE = 'runner/loading/suites-on-demand.ts'
 
 /** Exported names that more than one file declares. */
 export function declaredTwice(sources: readonly Source[]): string[] {
   const files = new Map<string, Set<string>>()
   for (const { path, text } of sources) {
-    if (isTest(path) || OWN_NAMESPACE.test(path)) continue
+    if (isTest(path) || OWN_NAMESPACE.test(path) || path === IMAGE_SUBSTITUTE) continue
     for (const [, name] of text.matchAll(
       /^export (?:async |abstract )?(?:const|function\*?|class|interface|type) (\w+)/gm,
     ))
