@@ -153,9 +153,10 @@ function listSupportingTypes() {
   const found = new Set(sections.keys())
   for (const declaration of found) {
     const { file } = declaration
-    const followsAll =
-      sections.has(declaration) ||
-      ['api', 'runner', 'real-systems', 'real-code', 'sharding'].some((folder) => file.startsWith(join(dist, folder)))
+    const isIn = (folder) => file.startsWith(join(dist, folder))
+    const isOfCommand =
+      ['api', 'runner', 'real-systems', 'real-code', 'sharding'].some(isIn) && !isIn('real-systems/claims/statements')
+    const followsAll = sections.has(declaration) || isOfCommand
     const bases = /^interface .* extends (.*)/.exec(renderCode(declaration.parts[0]))?.[1] ?? ''
     for (const type of followsAll ? typesOf(declaration) : typesIn(bases, file)) if (isUserFacing(type)) found.add(type)
   }
