@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { excerptOf } from './excerpt.js'
+import { arrowStartBefore, excerptOf } from './excerpt.js'
 
 const FILE = `import { a } from 'b'
 
@@ -65,4 +65,20 @@ test('shows the first lines of a very long function, and counts the rest', () =>
   const lines = ['function f() {', ...Array.from({ length: 500 }, (_, i) => `  g(${i})`), '}']
   const { text, more } = excerptOf(lines, { line: 0, column: 0 }, { line: 501, column: 0 })
   expect([text.split('\n').length, more]).toEqual([200, 302])
+})
+
+test.each([
+  ['a parameter', 'const f = ^(|a) => a'],
+  ['a destructured parameter', 'init: ^({ |a }) => a'],
+  ['a parameter on the next line', 'const f = ^<T>(\n  |a: T,\n) => a'],
+  ['the body', 'init: ^(): State => (|{ a: 1 })'],
+  ['its own start', 'const f = ^|a => a'],
+])('an arrow function is found from %s', (_, marked) => {
+  const positionOf = (mark: string, text: string) => {
+    const before = text.slice(0, text.indexOf(mark)).split('\n')
+    return { line: before.length - 1, column: before.at(-1)!.length }
+  }
+  const lines = marked.replace(/[|^]/g, '').split('\n')
+  const mapped = positionOf('|', marked.replace('^', ''))
+  expect(arrowStartBefore(lines, mapped)).toEqual(positionOf('^', marked))
 })

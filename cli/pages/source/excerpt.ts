@@ -44,6 +44,19 @@ export function excerptOf(lines: readonly string[], start: Position, end: Positi
   return { line: start.line + 1, last: last + 1, from: first + 1, text: shown, ...(left === 0 ? {} : { more: left }) }
 }
 
+/** What precedes the first parameter of an arrow function, or its body if it has none. */
+const ARROW_OPENING = /(?:<[^()]*>)?\((?:\s*(?:[{[]\s*)?|\)(?::[^=]*)? =>[\s(]*)$/
+
+/** The source maps of the build omit the opening parenthesis of an arrow function. This finds it from the first mapped position. */
+export function arrowStartBefore(lines: readonly string[], mapped: Position): Position {
+  const first = Math.max(0, mapped.line - 2)
+  const before = [...lines.slice(first, mapped.line), lines[mapped.line]!.slice(0, mapped.column)].join('\n')
+  const opening = ARROW_OPENING.exec(before)
+  if (opening === null) return mapped
+  const kept = before.slice(0, opening.index).split('\n')
+  return { line: first + kept.length - 1, column: kept.at(-1)!.length }
+}
+
 function narrowExcerpt(lines: readonly string[], start: Position, { line: last, column }: Position): Excerpt {
   const rows = lines.slice(start.line, last + 1)
   rows[rows.length - 1] = rows.at(-1)!.slice(0, column)

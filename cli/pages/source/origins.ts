@@ -8,7 +8,7 @@ import { maskSource } from '../../../kernel/base/secrets/index.js'
 import { loadedAt } from '../../../runner/loading/index.js'
 import { DIGESTS, OWN_FOLDER, PACKAGE } from '../../../runner/platform/index.js'
 import type { MissingSource, SourceFunction } from '../../../traces/report/index.js'
-import { excerptOf, type Position } from './excerpt.js'
+import { arrowStartBefore, excerptOf, type Position } from './excerpt.js'
 import type { Script, Span } from './inspector.js'
 
 interface SourcePosition {
@@ -132,11 +132,12 @@ export class FunctionOrigins {
     isFaultlineCode,
     isArrow,
     content,
-    start,
+    start: mapped,
     end,
   }: SourcePosition): SourceFunction | MissingSource {
     const lines = this.#linesOf(path, () => content ?? read(path, name, isFaultlineCode, this.modelFile))
     if ('lacking' in lines) return lines
+    const start = isFaultlineCode && isArrow ? arrowStartBefore(lines, mapped) : mapped
     const called = functionNameAt(lines[start.line]!, start.column, isArrow)
     const excerpt = excerptOf(lines, start, end)
     return { ...(called === undefined ? {} : { name: called }), file: name, ...excerpt, text: maskSource(excerpt.text) }
@@ -167,12 +168,12 @@ function read(path: string, name: string, isOurs: boolean, modelFile: string | n
 
 /**
  * Extracts a function's name from its source line. For an arrow function, the source map may point at the first
- * parameter or at the start of the body.
+ * parameter or at the start of the body, and for a declaration at its `export`.
  */
 function functionNameAt(written: string, column: number, isArrow: boolean): string | undefined {
   return isArrow
     ? /([\w$]+)\s*[:=]\s*(?:\(\s*(?:\{\s*)?|\([^()]*\)\s*=>\s*)?$/.exec(written.slice(0, column))?.[1]
-    : /^(?:async\s+)?(?:function\b\s*\*?\s*)?([\w$]+)\s*\(/.exec(written.slice(column))?.[1]
+    : /^(?:export\s+)?(?:async\s+)?(?:function\b\s*\*?\s*)?([\w$]+)\s*\(/.exec(written.slice(column))?.[1]
 }
 
 const NODE_MODULES_PATH = /.*[\\/]node_modules[\\/](.*)$/
