@@ -39,8 +39,14 @@ export async function writeImage(root, outdir, exported, internal) {
       external: (id, importer) => isBare(id, importer) && !INLINED.test(id) && !LAZY.includes(id),
       plugins: [suitesOnDemand(root), compiledValidators(outdir), lazyPackages],
     },
-    // The name of a part identifies its content, which the code cache relies on.
-    output: { dir, entryFileNames: '[name]-[hash].js', chunkFileNames: '[name]-[hash].js' },
+    output: {
+      dir,
+      // The name of a part identifies its content, which the code cache relies on.
+      entryFileNames: '[name]-[hash].js',
+      chunkFileNames: '[name]-[hash].js',
+      // `toScript` lengthens the first line, so the source map must have nothing on it.
+      postBanner: '// A part of the image.',
+    },
     finish: toScript,
   })
   const entryOf = (path) => parts.find(({ isEntry, name }) => isEntry && name === nameOf(path))
