@@ -22,6 +22,7 @@ import { type FaultTrials, settingOf } from '../../runner/check/suggestions/inde
 import {
   assumptionPhrases,
   constraintQualifier,
+  costlyStepsTexts,
   coveredBudgets,
   findUnchecked,
   livenessGaps,
@@ -86,6 +87,7 @@ export function targetExtent(outcome: TargetOutcome, context: ReportContext, sty
     ...(advises ? unsearchedStates([outcome]) : []),
     ...livenessGaps(livenessCutsOf(outcome)),
     ...cutRuns([outcome], context),
+    ...costlyStepsTexts([outcome]),
     // A pass with an expected violation gets no advice below its counterexample, but is still a pass.
     ...(advises || (context.isByExpectation && outcome.asExpected) ? progressGapTexts([outcome]) : []),
   ]
@@ -171,6 +173,7 @@ export function filesExtent(
       ...skippedDeadlinesTexts(own),
       ...limitedLiveness(own),
       ...cutRuns(own, context),
+      ...costlyStepsTexts(own),
       ...(advises ? progressGapTexts(own) : []),
     ].join('; '),
   ]

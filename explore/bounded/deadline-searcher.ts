@@ -1,7 +1,7 @@
 /** One search, or one batch of random runs, with a clock that goes beyond the declared horizon. */
 import { isReachability, isStepProperty } from '../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, type Run, System, type SystemOptions } from '../../kernel/index.js'
-import { findDeadlines } from '../../kernel/internal.js'
+import { allowanceOfSteps, findDeadlines, WorkMeter } from '../../kernel/internal.js'
 import { buildCluster, ReductionError } from '../../kernel/system/index.js'
 import { CatchUpError, CatchUpLimit, type ExtendedClock } from '../../kernel/system/time/index.js'
 import type { AnyProperty } from '../../properties/index.js'
@@ -122,8 +122,11 @@ export class DeadlineSearcher {
     const [situations, seen] = [new Situations(system), new Set<number>()]
     const random = seededSource(`deadlines ${this.options.seed}`)
     let [taken, classified, due] = [0, 0, stepsMax]
-    while (taken < due && !this.options.shouldStop()) {
-      taken += Math.max(walk(system, random, depthFor({ lastTick: this.declared })).length, RUN_STEPS_MIN)
+    const meter = new WorkMeter(system)
+    while (taken < due && meter.total <= allowanceOfSteps(due) && !this.options.shouldStop()) {
+      const run = walk(system, random, depthFor({ lastTick: this.declared }))
+      taken += Math.max(run.length, RUN_STEPS_MIN)
+      meter.addRun(run)
       const known = seen.size
       for (; classified < reactions.size; classified++) {
         const reaction = reactions.reaction(classified)
@@ -158,7 +161,7 @@ export class DeadlineSearcher {
   /** Random runs with the clock of a search that was too large. Such a search is shallow, and may not even get to a deadline. */
   sample(time: ExtendedClock, properties: readonly AnyProperty[], steps: number, batch: number): DeadlineFindings {
     const system = this.#systemFor(time, SLOW_CALLS_MS.deadlines)
-    const runs = this.#drawn(steps, `batch ${batch}`, (random) => walk(system, random, depthFor(time)))
+    const runs = this.#drawn(system, steps, `batch ${batch}`, (random) => walk(system, random, depthFor(time)))
     const found = this.#judged(system, properties, runs)
     return { ...found, stops: 'deadlines', deadlines: findDeadlines(system, allReactions(system)) }
   }
@@ -166,7 +169,7 @@ export class DeadlineSearcher {
   /** Random runs with leaps of up to `scale` ticks. */
   leap(scale: number, properties: readonly AnyProperty[], steps: number): DeadlineFindings {
     const system = this.#systemFor({ lastTick: lastTickAt(scale, this.declared) }, SLOW_CALLS_MS.random)
-    const runs = this.#drawn(steps, `scale ${scale}`, (random) => leapingRun(system, random, scale))
+    const runs = this.#drawn(system, steps, `scale ${scale}`, (random) => leapingRun(system, random, scale))
     return { ...this.#judged(system, properties, runs), stops: 'random' }
   }
 
@@ -195,11 +198,13 @@ export class DeadlineSearcher {
     return new System(this.protocol, { ...this.given, ...time, catchUpLimit: this.#limitOf(slowCallsMs) })
   }
 
-  *#drawn(steps: number, name: string, draw: (random: RandomSource) => Run): Generator<Run> {
+  *#drawn(system: System, steps: number, name: string, draw: (random: RandomSource) => Run): Generator<Run> {
     const random = seededSource(`deadlines ${this.options.seed} ${name}`)
-    for (let taken = 0; taken < steps;) {
+    const meter = new WorkMeter(system)
+    for (let taken = 0; taken < steps && meter.total <= allowanceOfSteps(steps);) {
       const run = draw(random)
       taken += Math.max(run.length, RUN_STEPS_MIN)
+      meter.addRun(run)
       yield run
     }
   }

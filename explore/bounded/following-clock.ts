@@ -14,7 +14,7 @@ import {
   type System,
   timeoutEvent,
 } from '../../kernel/index.js'
-import { keptDeliveries, NextDeadlines } from '../../kernel/internal.js'
+import { allowanceOfSteps, keptDeliveries, NextDeadlines, WorkMeter } from '../../kernel/internal.js'
 import { tickEvent, ticksAllowed, ticksUntilDue } from '../../kernel/system/time/index.js'
 
 /** Where the clock stops, in ticks from a deadline. */
@@ -56,12 +56,14 @@ export class FollowingSearch {
   /** Yields a shortest run to each state. */
   *runs(): Generator<Run> {
     const limit = Math.min(STATES_MAX, this.statesMax)
+    const meter = new WorkMeter(this.system)
     for (let level = [new Run(this.system)]; level.length > 0;) {
       const next: Run[] = []
       for (const run of level)
         for (const longer of this.#extensionsOf(run)) {
           yield longer
-          this.isCut = this.states + STATES_PER_PROBE * this.#deadlines.probes >= limit
+          meter.addStep(run.last, longer.reactions.at(-1)!)
+          this.isCut = this.states + STATES_PER_PROBE * this.#deadlines.probes >= limit || meter.total > allowanceOfSteps(limit)
           if (this.isCut) return
           next.push(longer)
         }

@@ -1,6 +1,7 @@
 /** Finds the type of message whose deliveries often change nothing. Each such message in flight can double the states of a search. */
 import seedrandom from 'seedrandom'
 import { catchModelError, EVENT, kindOf, operandOf, Run, type State, type System } from '../../kernel/index.js'
+import { allowanceOfRuns, WorkMeter } from '../../kernel/internal.js'
 import { isIgnored } from '../../kernel/system/index.js'
 import { DEPTH_DEFAULT } from '../walks/schedules.js'
 import { walk } from '../walks/walk.js'
@@ -25,9 +26,11 @@ export function findIdleDeliveries(system: System): IdleDeliveries | undefined {
   const next = seedrandom.alea('idle')
   const random = { nextInt: (min: number, max: number): number => min + Math.floor(next() * (max - min + 1)) }
   const tallies = new Map<string, { -readonly [Field in keyof IdleDeliveries]: IdleDeliveries[Field] }>()
-  for (let i = 0; i < RUNS; i++) {
+  const meter = new WorkMeter(system)
+  for (let i = 0; i < RUNS && meter.total <= allowanceOfRuns(RUNS); i++) {
     const run = catchModelError(() => walk(system, random, DEPTH_DEFAULT))
     if (!(run instanceof Run)) continue
+    meter.addRun(run)
     for (const [position, { event }] of run.choices.entries()) {
       if (kindOf(event) !== EVENT.deliver) continue
       const envelope = operandOf(event)

@@ -101,7 +101,13 @@ export function compareDirectRuns(
   steps: number,
   compared: readonly AnyProperty[] = properties.filter(isOwn),
 ): DirectReport {
-  return makeDirectRuns({ protocol, properties, options }, steps, compared).report()
+  return makeDirectRuns({ protocol, properties, options }, { steps }, compared).report()
+}
+
+export interface DirectBudget {
+  readonly steps: number
+  /** The runs end with the step that takes their extra work beyond this. Default: no limit. */
+  readonly extraWorkMax?: number
 }
 
 interface CheckedModel {
@@ -113,11 +119,11 @@ interface CheckedModel {
 /** Also repeats the calls of the runs on fresh copies of the model, to find its module-level state. Without copies, it reads the source. */
 export async function compareDirectRunsAndCopies(
   model: CheckedModel,
-  steps: number,
+  budget: DirectBudget,
   copies: Copies,
 ): Promise<DirectReport> {
   const { protocol, properties } = model
-  const comparison = makeDirectRuns(model, steps, properties.filter(isOwn))
+  const comparison = makeDirectRuns(model, budget, properties.filter(isOwn))
   const own = properties.filter(isOwn).map(({ name }) => name)
   let lacksCopy = false
   const load = async () => {
@@ -143,7 +149,7 @@ function neighboursOf({ protocol, options }: CheckedModel): Neighbours | undefin
 
 function makeDirectRuns(
   { protocol, properties, options }: CheckedModel,
-  steps: number,
+  budget: DirectBudget,
   compared: readonly AnyProperty[],
 ): Comparison {
   const { machine, runtime } = protocol.definition
@@ -152,9 +158,9 @@ function makeDirectRuns(
     machine === undefined ? new DirectProtocol(protocol, options) : new DirectMachine(createSystem())
   const comparison = new Comparison(properties, compared)
   // Real code keeps its own values, and its runtime checks it by replay.
-  const failure = runtime === undefined ? comparison.run(createModel, steps) : undefined
+  const failure = runtime === undefined ? comparison.run(createModel, budget) : undefined
   // The check itself reports an error better, and with the violations before it. But impure code may fail only once.
-  if (failure !== undefined && new Comparison(properties, compared).run(createModel, steps)?.at !== failure.at)
+  if (failure !== undefined && new Comparison(properties, compared).run(createModel, budget)?.at !== failure.at)
     throw failure.error
   // A search makes fewer calls than these runs, and may never notice it.
   if (failure?.error instanceof ImpureCall) comparison.noteImpureCall(failure.error)
@@ -195,14 +201,19 @@ class Comparison {
   }
 
   /** Returns the error that ended the runs, if one did, and the number of steps before it. */
-  run(createModel: () => DirectModel, steps: number): { readonly error: unknown; readonly at: number } | undefined {
+  run(
+    createModel: () => DirectModel,
+    { steps, extraWorkMax = Infinity }: DirectBudget,
+  ): { readonly error: unknown; readonly at: number } | undefined {
     try {
       const model = createModel()
       this.#calls = model.calls
       const random = seededSource('direct runs')
-      while (this.#steps < steps) {
+      const isTooCostly = (): boolean => model.extraWork > extraWorkMax
+      while (this.#steps < steps && !isTooCostly()) {
         const before = this.#steps
-        this.#follow(model.run(random, Math.min(DEPTH_MAX, Math.ceil(steps * RUN_SHARE_MAX), steps - before)), steps)
+        const depth = Math.min(DEPTH_MAX, Math.ceil(steps * RUN_SHARE_MAX), steps - before)
+        this.#follow(model.run(random, depth), steps, isTooCostly)
         this.#steps = Math.max(this.#steps, before + RUN_STEPS_MIN)
       }
     } catch (error) {
@@ -266,7 +277,7 @@ class Comparison {
     }
   }
 
-  #follow(run: Iterable<DirectStep>, stepsMax: number): void {
+  #follow(run: Iterable<DirectStep>, stepsMax: number, isTooCostly: () => boolean): void {
     /** Set once the run has left the states that searches reach by its events. */
     let cause: string | undefined
     const violated = new Set<AnyProperty>()
@@ -282,7 +293,7 @@ class Comparison {
           if (cause !== undefined) this.#judgeDiverged(property, step, cause)
           else if (this.#compare(property, step) && isSafety(property)) violated.add(property)
         }
-        if (wideSteps > 0 && this.#steps >= stepsMax) break
+        if ((wideSteps > 0 && this.#steps >= stepsMax) || isTooCostly()) break
       }
       if (cause !== undefined) this.#judgeEnd(taken, cause)
     } catch (error) {

@@ -5,6 +5,7 @@
  */
 import { NARROW_OUTCOMES_MAX, TooManyOutcomes, wideWorkOf, workOfDraw } from '../../kernel/base/index.js'
 import { isLiveness, isStepProperty } from '../../kernel/base/property-kinds/index.js'
+import { ORDINARY_TRIES_MAX, ValueMeter, workOfCalls } from '../../kernel/internal.js'
 import type { MachineState, MachineSystem } from '../../kernel/machine/index.js'
 import {
   type DrawnOutcome,
@@ -54,12 +55,19 @@ export class DirectMachine implements DirectModel {
   /** The extra work of the current step for actions with many outcomes, which the budget of direct runs must pay for. */
   #wideWork = 0
   #nextSeed = 0
+  readonly #values = new ValueMeter()
+  /** The calls of actions beyond the ordinary number for a step. No cache answers them here. */
+  #extraCalls = 0
 
   constructor(private readonly system: MachineSystem) {
     // The guards must see `init` before it is called without them.
     system.initialWrites(`${system.machine.name}: init`)
     this.calls = new MachineCalls(system)
     this.#raw = new RawMachine(system)
+  }
+
+  get extraWork(): number {
+    return this.#values.work + workOfCalls(this.#extraCalls)
   }
 
   *run(random: RandomSource, depth: number): Iterable<DirectStep> {
@@ -79,6 +87,7 @@ export class DirectMachine implements DirectModel {
       const { action, parameters } = this.system.actions[taken.action]!
       const step = { before: after, key: taken.action, event: () => ({ type: 'action', action, parameters }) }
       state = taken.state
+      for (const value of this.#raw.internedValuesOf(state)) this.#values.add(value)
       after = this.#withViews(state)
       yield this.#directStepTo(after, step, divergence)
     }
@@ -107,7 +116,8 @@ export class DirectMachine implements DirectModel {
     const untried = [...this.system.actions.keys()]
     const stored = this.#raw.intern(state)
     let divergence: DivergentCall | undefined
-    while (untried.length > 0) {
+    for (let tries = 1; untried.length > 0; tries++) {
+      if (tries > ORDINARY_TRIES_MAX) this.#extraCalls++
       const action = untried.splice(randomIndex(untried.length), 1)[0]!
       const result = this.#callDirectly(action, state, stored)
       divergence ??= result.divergence

@@ -61,6 +61,8 @@ export interface CallLog {
 
 export interface DirectModel {
   readonly calls: CallLog
+  /** The extra work of all runs so far, without that of wide calls, which counts as steps. */
+  readonly extraWork: number
   /** Yields the initial state first. Throws `ModelError` as a search would, and `DirectFailure`. */
   run(random: RandomSource, depth: number): Iterable<DirectStep>
 }

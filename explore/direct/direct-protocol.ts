@@ -17,7 +17,14 @@ import {
   type SystemOptions,
   viewOf,
 } from '../../kernel/index.js'
-import { findLaterTick, isStoppedObserver, locateHandler, Transition, ticksUntilWork } from '../../kernel/internal.js'
+import {
+  findLaterTick,
+  isStoppedObserver,
+  locateHandler,
+  Transition,
+  ticksUntilWork,
+  WorkMeter,
+} from '../../kernel/internal.js'
 import {
   entryOf,
   type Handler,
@@ -68,6 +75,7 @@ export class DirectProtocol implements DirectModel {
   /** No search may share this system, because direct calls add reactions to its tables that searches cannot reach. */
   private readonly system: System
   readonly #judge: Judge
+  readonly #meter: WorkMeter
   readonly #observers: readonly { readonly init: Handler; readonly observe: Handler }[]
   /** For each liveness property, its predicates (`holds`, and the `from` of a `leadsTo`), each wrapped as a property of states. */
   readonly #livenessPredicates = new Map<AnyProperty, readonly PredicateProperty[]>()
@@ -78,7 +86,12 @@ export class DirectProtocol implements DirectModel {
     this.system = system
     this.calls = new ProtocolCalls(system, options)
     this.#judge = new Judge(system)
+    this.#meter = new WorkMeter(system)
     this.#observers = Object.values(system.cluster.protocol.definition.observers ?? {}) as never
+  }
+
+  get extraWork(): number {
+    return this.#meter.total - this.#meter.work.outcomes
   }
 
   *run(random: RandomSource, depth: number): Iterable<DirectStep> {
@@ -106,6 +119,7 @@ export class DirectProtocol implements DirectModel {
       try {
         wideWork = wideWorkOf(system.alternativeCount(run.last, event))
         reached = this.#takeEvent(run, values, event, random)
+        this.#meter.addStep(values.stored, system.lastReaction)
       } catch (error) {
         throw hasDiverged ? error : run.blame(error, { event, alternative: 0 })
       }

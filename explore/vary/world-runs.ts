@@ -6,6 +6,7 @@
 import { LimitExceeded, stepsOfWideWork } from '../../kernel/base/index.js'
 import { isLiveness, isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, catchModelError, ModelError, type Run, type State } from '../../kernel/index.js'
+import { WorkMeter } from '../../kernel/internal.js'
 import { buildCluster } from '../../kernel/system/index.js'
 import { CatchUpError } from '../../kernel/system/time/index.js'
 import type { AnyProperty } from '../../properties/index.js'
@@ -64,6 +65,7 @@ export class WorldRuns {
   readonly #depth: number
   /** The number of the first run at each scale. */
   readonly #firstPaths: readonly number[]
+  readonly #meter: WorkMeter
   #position = 0
   #stepWork = 0
   /** Set once a handler could not afford to catch up with a leap. The world then gets no more runs. */
@@ -80,16 +82,18 @@ export class WorldRuns {
     const sampled = properties.filter((each) => !isLiveness(each))
     // The check that repeats a failure has the guards, and the named configurations have had them too.
     this.sampler = new Sampler(protocol, sampled, { config, ...(faults && { faults }), ...time, checkPurity: false })
+    this.#meter = new WorkMeter(this.sampler.system)
     this.progress = new WorldProgress(properties, cleared)
     this.#depth = depth
     this.#firstPaths = time ? scales.map(firstLeapingRunAt) : [hasBacklog ? FIRST_BACKLOG_RUN : FIRST_LONG_RUN]
   }
 
-  /** A step is about one unit, and a call of a handler whose result was not cached is several more. */
+  /** A step is about one unit, and a call of a handler whose result was not cached is several more. The extra work counts if it is more than that. */
   get work(): number {
     const { handlerCalls, wideWork } = this.sampler.system.reactions
     const slowWork = this.#isTooSlow ? SLOW_WORK : 0
-    return this.#stepWork + CALL_WORK * handlerCalls + stepsOfWideWork(wideWork) + slowWork - this.reserveWork
+    const work = this.#stepWork + CALL_WORK * handlerCalls + stepsOfWideWork(wideWork)
+    return Math.max(work, Math.floor(this.#meter.total)) + slowWork - this.reserveWork
   }
 
   /** Makes runs until one fails, or the total work has reached `work`. A run that has begun is made at every scale. */
@@ -159,7 +163,10 @@ export class WorldRuns {
 
   /** Returns the total work, with that of a step from this state. */
   #chargeStep(state: State): number {
-    this.#stepWork += workOfStep(this.sampler.system, state)
+    const { system } = this.sampler
+    this.#stepWork += workOfStep(system, state)
+    // The system is the world's own, so its latest reaction depends on no other job.
+    this.#meter.addStep(state, system.lastReaction)
     return this.work
   }
 

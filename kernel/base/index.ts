@@ -27,6 +27,7 @@ export {
 } from './value.js'
 export {
   NARROW_OUTCOMES_MAX,
+  OUTCOMES_PER_STEP,
   stepsOfWideWork,
   TooManyOutcomes,
   TooWideForAnySearch,

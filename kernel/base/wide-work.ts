@@ -11,7 +11,7 @@ export const NARROW_OUTCOMES_MAX = 63
 export const wideWorkOf = (outcomes: number): number => (outcomes > NARROW_OUTCOMES_MAX ? outcomes : 0)
 
 /** Computing about this many outcomes takes as long as a step of a run. */
-const OUTCOMES_PER_STEP = 16
+export const OUTCOMES_PER_STEP = 16
 
 /** The number of steps that a budget is charged for this much wide work, which is counted in outcomes. */
 export const stepsOfWideWork = (outcomes: number): number => Math.floor(outcomes / OUTCOMES_PER_STEP)

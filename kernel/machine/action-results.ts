@@ -129,6 +129,11 @@ export class ActionResults {
     return this.#listed.find(action, state)
   }
 
+  /** The codes that an action has read, if it is known to be listed. */
+  listedReads(action: number, state: MachineState): number[] | undefined {
+    return this.#listed.pathOf(action, state)
+  }
+
   isKnownListed(action: number, state: MachineState): boolean {
     return this.listedLeaf(action, state) !== UNANSWERED
   }

@@ -24,11 +24,6 @@ export class Parts {
     return this.#digests.sizeWork
   }
 
-  /** No value holds a larger collection. */
-  get sizeMax(): number {
-    return this.#digests.sizeMax
-  }
-
   /** Returns a value's digest (see `Digests`), in time linear in the size of its new parts. */
   digestOf(value: unknown): number {
     return this.#digests.of(value)

@@ -3,7 +3,7 @@
  * and merge equal values, which is sound only for pure code. Direct runs call the user's code without those shortcuts.
  * Their report has a *doubt* for each property whose pass cannot be trusted, which the caller turns into `unknown`.
  */
-import { type DirectReport, hasOwnCode } from '../../explore/direct/index.js'
+import { type DirectBudget, type DirectReport, hasOwnCode } from '../../explore/direct/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { isUntouchedCopy } from '../loading/copies.js'
 import type { FaultBudgets } from '../loading/fault-budgets.js'
@@ -14,7 +14,7 @@ import { allProperties } from './target-outcome.js'
 
 declare module '../workers/messages.js' {
   interface CommandJobs {
-    direct: { readonly type: 'direct'; readonly target: WireTarget; readonly steps: number }
+    direct: { readonly type: 'direct'; readonly target: WireTarget } & DirectBudget
   }
   interface Answers {
     direct: DirectReport
@@ -25,16 +25,28 @@ declare module '../workers/messages.js' {
 export const needsDirectRuns = (target: Target): boolean =>
   hasOwnCode(target.protocol, allProperties(target)) && !isUntouchedCopy(target.suite, target.reference.file)
 
+/**
+ * The extra work that a direct step allows for. It is more than in other budgets, because these runs guard every pass. They have no
+ * reserve, since they repeat each call on several forms of its values and in several copies of the model.
+ */
+const EXTRA_WORK_PER_STEP = 10
+
+/** A budget that costly steps end early. It must not be the only one behind a proof. */
+export const affordableDirectRuns = (steps: number): DirectBudget => ({
+  steps,
+  extraWorkMax: EXTRA_WORK_PER_STEP * steps,
+})
+
 /** Returns `undefined` if the target needs no direct runs, or if the check is stopped before they end. */
 export async function runDirectly(
   { pool, stop }: JobRunner,
   target: Target & Pick<WireTarget, 'copy'>,
   faults: FaultBudgets,
-  steps: number,
+  budget: DirectBudget,
 ): Promise<DirectReport | undefined> {
   const properties = allProperties(target)
   if (!needsDirectRuns(target) || stop.reason() !== undefined) return undefined
-  const job = pool.run({ type: 'direct', target: wireTarget({ ...target, properties }, faults), steps })
+  const job = pool.run({ type: 'direct', target: wireTarget({ ...target, properties }, faults), ...budget })
   const result = await awaitJob(pool, job, stop)
   if ('answer' in result) return result.answer
   return stop.reason() === undefined ? interruptedReport(properties, result.lost) : undefined

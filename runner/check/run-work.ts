@@ -1,11 +1,10 @@
 /**
- * Gives a configuration fewer runs if they are costly. Limits are counted in runs, but time goes by steps and by the size of the
- * states. The configurations with the longest runs would otherwise take most of a file's effort, and one whose states grow at every
- * step would take hours.
+ * Gives a configuration fewer runs and steps if they are costly. Limits are counted in runs, but time goes by steps and by their extra
+ * work (see `kernel/run/extra-work.ts`). The configurations with the longest runs would otherwise take most of a file's effort, and
+ * one whose states grow at every step would take hours.
  */
-import { DEPTH_DEFAULT } from '../../explore/index.js'
-import { ELEMENTS_PER_STEP } from '../../explore/judging/coverage/index.js'
-import { BATCH_RUNS } from './phases/runs.js'
+import { allowanceOfSteps, type ExtraWork, totalOf } from '../../kernel/internal.js'
+import { BATCH_RUNS, runAllowanceOf } from './phases/runs.js'
 import type { SamplingPlan } from './sampling-plan.js'
 
 /** The length of run that a share allows for. If the runs are twice as long on average, about half as many are made. */
@@ -22,28 +21,34 @@ export function withRunsByWork(
   return { ...plan, runs: Math.min(plan.runs, Math.max(plan.runsMin, made.runs, roundRuns(affordable))) }
 }
 
-/** A run may spend as much time on large values as the longest one does on its steps. */
-const ELEMENTS_PER_RUN = DEPTH_DEFAULT * ELEMENTS_PER_STEP
-
 interface MadeRuns {
   readonly runs: number
-  readonly largeElements: number
+  readonly steps: number
+  readonly extraWork: ExtraWork
 }
 
-export const hasLargeStates = ({ runs, largeElements }: MadeRuns): boolean => largeElements > ELEMENTS_PER_RUN * runs
-
-/** Lowers the runs and the guided steps that no flag gave, in proportion to the large values in the runs that have been made. */
-export function withWorkBySize(plan: SamplingPlan, made: MadeRuns): SamplingPlan {
-  if (!hasLargeStates(made)) return plan
-  const part = (ELEMENTS_PER_RUN * made.runs) / made.largeElements
-  const { runs, guided, goal } = plan
-  const fewer = (steps = 0): number => Math.ceil(steps * part)
+/**
+ * Lowers the runs and the guided steps that no flag gave to what their allowances pay for, at the rate of the runs that have been made.
+ * Returns the same plan if they pay for all. A guided search cannot use a meter of its own, since it may replace its system at any time.
+ */
+export function withAffordableWork<Plan extends SamplingPlan>(plan: Plan, made: MadeRuns): Plan {
+  const { guided } = plan
+  const work = totalOf(made.extraWork)
+  if (work === 0) return plan
+  const runs = Math.min(
+    plan.runs,
+    Math.max(made.runs, Math.floor((runAllowanceOf(plan, plan.runs) * made.runs) / work)),
+  )
+  // Guided search counts the outcomes of wide calls among its steps.
+  const perStep = (work - made.extraWork.outcomes) / made.steps
+  const part = guided?.isRequested === false ? allowanceOfSteps(guided.steps) / (perStep * guided.steps) : 1
+  if (part >= 1 || guided?.steps === 0) return runs === plan.runs ? plan : { ...plan, runs }
+  // A search finishes the rollout that it has begun, so it gets no steps unless they pay for the longest one.
+  const fewer = (steps = 0): number => (steps * part < plan.depth ? 0 : Math.ceil(steps * part))
   return {
     ...plan,
-    runs: goal.makesAllRuns ? runs : Math.min(runs, Math.max(made.runs, roundRuns(runs * part))),
-    ...(guided?.isRequested === false && {
-      guided: { ...guided, steps: fewer(guided.steps), furtherSteps: fewer(guided.furtherSteps) },
-    }),
+    runs,
+    guided: { ...guided, steps: fewer(guided!.steps), furtherSteps: fewer(guided!.furtherSteps) },
   }
 }
 

@@ -7,6 +7,7 @@ import type { DeadlineSearch, IdleDeliveries, ScopeProofs } from '../../explore/
 import type { LivenessFinding } from '../../explore/liveness/graph/index.js'
 import type { Unexercised } from '../../explore/verdicts/unexercised/index.js'
 import type { AssumptionAdvice } from '../../kernel/base/assumption-advice/index.js'
+import type { ExtraWork } from '../../kernel/internal.js'
 import type { GuidedOutput } from './guided/result.js'
 import type { SavedFailure } from './result.js'
 
@@ -26,6 +27,8 @@ export interface TargetNotes {
   readonly lateRuns: number
   /** The limit on the steps of all runs together, if one applied to this target. */
   readonly stepsMax: number | undefined
+  /** Present if extra work has lowered its limits. `isGrowing` says that the steps of its runs grew more costly to the end. */
+  readonly costlySteps?: { readonly cause: keyof ExtraWork; readonly isGrowing: boolean }
   /** The replayed failures of the example database, if it had any for this target. */
   readonly saved?: readonly SavedFailure[]
   /** The work of guided search, for safety and liveness together. Absent if guided search is disabled. */

@@ -2,8 +2,9 @@
  * Bounds the work spent on one counterexample. A unit of work is one step of a candidate, or one state of a search. No
  * count depends on time or on a cache, so every worker cuts shrinking at the same candidate.
  */
-import { wideWorkOf } from '../../kernel/base/index.js'
+import { OUTCOMES_PER_STEP } from '../../kernel/base/index.js'
 import type { Run, System } from '../../kernel/index.js'
+import { WorkMeter } from '../../kernel/internal.js'
 
 /**
  * The kinds of pass, the most productive first:
@@ -27,11 +28,15 @@ export const SHRINK_SHARES: ShrinkShares = {
 
 /** A handler takes about as long to build one outcome as a candidate takes for this many memoised steps. */
 export const WORK_PER_OUTCOME = 5
+/** A new draw of a machine's action is a guarded call. */
+const WORK_PER_DRAW = 80 * WORK_PER_OUTCOME
+/** This is less than a unit of extra work takes, since a short counterexample is worth more than the same time in runs. */
+const WORK_PER_EXTRA = 20
 
 export class ShrinkBudget {
   readonly spent: Record<ShrinkPass, number> = { removal: 0, search: 0, simplification: 0, replacement: 0 }
-  /** The reactions of wide steps that have been paid for. */
-  readonly #paid = new WeakMap<System, Set<number>>()
+  /** What has been paid for in each system. A draw is known by its reaction. */
+  readonly #paid = new WeakMap<System, { readonly meter: WorkMeter; readonly draws: Set<number> }>()
   /** The choices of the runs that no replacement improves. */
   readonly #irreplaceable = new WeakMap<System, Set<string>>()
 
@@ -54,17 +59,17 @@ export class ShrinkBudget {
     this.spent[pass] += work
   }
 
-  /** A wide step that no earlier candidate took may have needed a call of its handler, so it counts with all its outcomes. */
-  spendOn(pass: ShrinkPass, { system, reactions, length }: Run): void {
-    this.spend(pass, length)
-    for (const id of reactions) {
-      const outcomes =
-        id < 0 ? 0 : (system.native?.costOf(~id)?.work ?? wideWorkOf(system.reactions.reaction(id).alternatives))
-      if (outcomes === 0) continue
-      const paid = this.#paid.getOrInsertComputed(system, () => new Set())
-      if (!paid.has(id)) this.spend(pass, outcomes * WORK_PER_OUTCOME)
-      paid.add(id)
-    }
+  /** A step that no earlier candidate took may have needed a call of its handler, so it counts with its extra work. */
+  spendOn(pass: ShrinkPass, candidate: Run): void {
+    const { system, reactions, length } = candidate
+    const { meter, draws } = this.#paid.getOrInsertComputed(system, () => ({
+      meter: new WorkMeter(system),
+      draws: new Set(),
+    }))
+    const before = priceOf(meter, draws)
+    meter.addRun(candidate)
+    if (system.native !== undefined) for (const id of reactions) if (system.native.costOf(~id)) draws.add(id)
+    this.spend(pass, length + priceOf(meter, draws) - before)
   }
 
   /** A run is shrunk again after each search, mostly unchanged, and its replacements are not worth paying for twice. */
@@ -76,5 +81,8 @@ export class ShrinkBudget {
     this.#irreplaceable.getOrInsertComputed(run.system, () => new Set()).add(keyOf(run))
   }
 }
+
+const priceOf = ({ total, work: { outcomes } }: WorkMeter, draws: ReadonlySet<number>): number =>
+  WORK_PER_EXTRA * (total - outcomes) + WORK_PER_OUTCOME * OUTCOMES_PER_STEP * outcomes + WORK_PER_DRAW * draws.size
 
 const keyOf = ({ choices }: Run): string => choices.map(({ event, alternative }) => `${event} ${alternative}`).join()

@@ -146,9 +146,11 @@ export class Rechecker {
 
     // Control experiment: random runs count as evidence only if they find the violation without the patch.
     const control = before.findRun(property, this.#affordable(before, RUNS_PATIENCE))
-    const needed = Math.ceil((RUNS_MARGIN * ((control ?? 0) + 1)) / TRIAL_BATCH_RUNS) * TRIAL_BATCH_RUNS
-    const runs = Math.max(this.#affordable(after, runsMin), needed)
-    if (after.findRun(property, runs) !== undefined) return VIOLATED
+    const needed = RUNS_MARGIN * ((control ?? 0) + 1)
+    const due = Math.max(this.#affordable(after, runsMin), Math.ceil(needed / TRIAL_BATCH_RUNS) * TRIAL_BATCH_RUNS)
+    if (after.findRun(property, due) !== undefined) return VIOLATED
+    const runs = Math.min(due, after.findings.runs)
+    if (runs < needed) return { outcome: 'inconclusive', reason: 'its runs are too slow to make enough of them' }
     const sampled = {
       ...bound,
       sampled: { runs, depth: after.options.depth, ...(control === undefined ? {} : { unpatchedFailsAt: control }) },

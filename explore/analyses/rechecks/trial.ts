@@ -210,7 +210,8 @@ export class Trial implements SamplingContext {
 
   /**
    * Returns the index of the first of `runs` runs that violates the property, or reaches it if it is a `sometimes`.
-   * Safety properties outside `wanted` and `watched` are evaluated in the first batch only.
+   * Safety properties outside `wanted` and `watched` are evaluated in the first batch only. Fewer runs are made if they are
+   * costly, so a report takes their number from `findings`.
    */
   findRun(property: AnyProperty, runs: number): number | undefined {
     const { findings, ledger } = this
@@ -241,7 +242,7 @@ export class Trial implements SamplingContext {
       if (selected.length > 0 && shouldStop()) throw new RecheckStopped(STOPPED)
       return selected.map(({ name }) => name)
     }
-    runPhasesOrThrow([randomRuns({ seed, depth, runs, batchRuns, select })], this)
+    runPhasesOrThrow([randomRuns({ seed, depth, runs, batchRuns, select, paysExtraWork: true })], this)
   }
 
   sampledVerdict(property: AnyProperty): LedgerVerdict {

@@ -9,7 +9,6 @@ import { type Activity, activityOf } from './activity.js'
 import { type BatchCoverage, type BudgetCount, ENDS, type End } from './batch.js'
 import { SketchBuilder } from './distinct.js'
 import { announceRun } from './judged-steps.js'
-import { LargeValues } from './large-values.js'
 import { ReactionCoverage } from './reaction-coverage.js'
 import { StateFingerprints } from './states.js'
 import { IdTally } from './tally.js'
@@ -93,13 +92,6 @@ export class Recorder {
   activity(): Activity {
     const used = this.#budgets.flatMap(({ name, count }) => (count.runs > 0 ? [name] : []))
     return activityOf(this.system, this.#reactionCounts.ids, used)
-  }
-
-  /** The total size of the distinct large collections since the last `reset`. */
-  countLargeElements(): number {
-    const values = new LargeValues(this.system)
-    for (const id of this.#reactionCounts.ids) values.addReaction(id)
-    return values.elements
   }
 
   /** Clears the counters. State fingerprints at or above `limit` will be ignored (see `thresholdOf`). */

@@ -7,6 +7,7 @@
 
 import { isPersistence } from '../../../kernel/base/property-kinds/index.js'
 import type { ChosenEvent, Run, State } from '../../../kernel/index.js'
+import { allowanceOfSteps, WorkMeter } from '../../../kernel/internal.js'
 import { wideAlternatives } from '../../../kernel/system/draws/index.js'
 import { isTimeEvent } from '../../state-space/continuation.js'
 import type { LassoRun } from '../graph/concretise.js'
@@ -63,6 +64,7 @@ export class AvoidingWalk {
   /** The labels that the last cycle starved. */
   #starved = new Set<number>()
   readonly #draws = new Map<number, { readonly priority: number; readonly isOffered: boolean }>()
+  readonly #meter: WorkMeter
   #cycleTests = 0
   /** After going back, the order is random up to this length, so that the walk does not repeat itself. */
   #randomUntil = 0
@@ -74,6 +76,7 @@ export class AvoidingWalk {
     private readonly random: () => number,
   ) {
     this.#run = stem
+    this.#meter = new WorkMeter(stem.system)
     this.#stemLength = stem.length
     this.#graph = new LazyGraph(validator.steps)
     this.#policy = {
@@ -82,6 +85,11 @@ export class AvoidingWalk {
       takesFaults: this.#below(3) === 0,
       delaysTime: this.#below(2) === 0,
     }
+  }
+
+  /** What the walk has cost a budget of steps. */
+  get work(): number {
+    return Math.max(this.steps, Math.floor(this.#meter.total))
   }
 
   find(stepsMax: number): LassoRun | undefined {
@@ -97,10 +105,12 @@ export class AvoidingWalk {
       if (lasso !== undefined || last.length > sizeMax) return lasso
       this.#vertices.push(vertex)
       settled = this.validator.isGoal(last) ? settled + 1 : 0
-      if (settled > SETTLED_STEPS) return undefined
+      if (settled > SETTLED_STEPS || this.#meter.total > allowanceOfSteps(stepsMax)) return undefined
       const choice = this.#choose(vertex, events)
-      if (choice !== undefined) this.#run.take(choice)
-      else if (backtracks++ === BACKTRACKS_MAX || !this.#goBack()) return undefined
+      if (choice !== undefined) {
+        this.#run.take(choice)
+        this.#meter.addStep(last, system.lastReaction)
+      } else if (backtracks++ === BACKTRACKS_MAX || !this.#goBack()) return undefined
     }
     return undefined
   }

@@ -4,7 +4,7 @@ import seedrandom from 'seedrandom'
 import { RECOVERIES, recoveriesNeeded } from '../../../kernel/base/events/index.js'
 import type { PropertyJudgedOn } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyView, catchModelError, Run, type State, type System } from '../../../kernel/index.js'
-import { undecidedWaitIn } from '../../../kernel/internal.js'
+import { allowanceOfRuns, undecidedWaitIn, WorkMeter } from '../../../kernel/internal.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { LivenessProperty } from '../../../properties/internal.js'
 import type { Trace } from '../../../traces/index.js'
@@ -240,9 +240,15 @@ export class ProgressChecker {
   #runEnds(count: number): StallCandidate[] {
     const next = seedrandom.alea('progress')
     const random = { nextInt: (min: number, max: number): number => min + Math.floor(next() * (max - min + 1)) }
-    return Array.from({ length: count }, () => catchModelError(() => walk(this.judge.system, random, DEPTH_DEFAULT)))
-      .filter((run) => run instanceof Run)
-      .map((run) => ({ state: run.last, run: () => run }))
+    const meter = new WorkMeter(this.judge.system)
+    const ends: StallCandidate[] = []
+    for (let i = 0; i < count && meter.total <= allowanceOfRuns(count); i++) {
+      const run = catchModelError(() => walk(this.judge.system, random, DEPTH_DEFAULT))
+      if (!(run instanceof Run)) continue
+      meter.addRun(run)
+      ends.push({ state: run.last, run: () => run })
+    }
+    return ends
   }
 }
 

@@ -57,7 +57,7 @@ export class CycleTables {
 }
 
 export class LassoFinder {
-  /** Steps taken so far, including those that replayed a run. */
+  /** Steps taken so far, including those that replayed a run. A costly walk counts with its extra work. */
   steps = 0
   /** The continuations that have fulfilled a pending obligation. */
   goalsReached = 0
@@ -121,7 +121,7 @@ export class LassoFinder {
       try {
         return walk.find(Math.min(stepsMax, WALK_STEPS_MAX))
       } finally {
-        this.steps += walk.steps
+        this.steps += walk.work
         if (walk.hasSeenGoal) this.goalsReached++
         for (const name of walk.forcedOutcomes) this.forcedOutcomes.add(name)
       }

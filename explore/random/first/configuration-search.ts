@@ -8,8 +8,8 @@
 import { stepsOfWideWork } from '../../../kernel/base/index.js'
 import { isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, type State, System, type SystemOptions } from '../../../kernel/index.js'
+import { WorkMeter, workOfBacklog } from '../../../kernel/internal.js'
 import type { AnyProperty } from '../../../properties/index.js'
-import { ELEMENTS_PER_STEP, LargeValues } from '../../judging/coverage/large-values.js'
 import { Judge } from '../../judging/judge.js'
 import { provedStalls } from '../../liveness/progress/index.js'
 import { type RandomSource, rolloutScheduler } from '../../walks/schedulers/index.js'
@@ -55,12 +55,9 @@ export interface RolloutOptions {
 
 /** A step is one unit of work, and a call of a handler whose result was not yet cached is this many more. */
 export const CALL_WORK = 3
-/** A step lists, copies and sorts the messages in flight. This many of them cost as much as the rest of the step. */
-const MESSAGES_PER_WORK = 128
 
 /** The work of a step from this state, without the call of its handler. It grows in a storm of messages, as the real cost does. */
-export const workOfStep = ({ at }: System, state: State): number =>
-  1 + Math.floor((state.length - at.network) / MESSAGES_PER_WORK)
+export const workOfStep = (system: System, state: State): number => 1 + workOfBacklog(system, state)
 
 /** The length of a short rollout. It goes on for at least half as many steps after it last reached something new. */
 const ROLLOUT_STEPS = 16
@@ -86,8 +83,7 @@ export class ConfigurationSearch {
   readonly #corpus: Corpus
   readonly #classifier: Situations
   readonly #situationByReaction = new Map<number, number>()
-  /** Only for a machine, whose values are interned in tables that all of its systems share. */
-  readonly #largeValues: LargeValues | undefined
+  readonly #meter: WorkMeter
   readonly #initial: SavedState
   /** The path of the current rollout, including the step that is being computed. */
   #path: Path
@@ -103,7 +99,7 @@ export class ConfigurationSearch {
   ) {
     this.system = new System(configuration.protocol, { ...configuration.options, checkPurity: false })
     this.judge = new Judge(this.system)
-    this.#largeValues = this.system.native && new LargeValues(this.system)
+    this.#meter = new WorkMeter(this.system)
     this.#open = configuration.properties
     this.#monitor = new Monitor(this.#open)
     this.#classifier = new Situations(this.system)
@@ -115,9 +111,8 @@ export class ConfigurationSearch {
 
   get work(): number {
     const { handlerCalls, wideWork } = this.system.reactions
-    const largeSteps = Math.floor((this.#largeValues?.elements ?? 0) / ELEMENTS_PER_STEP)
-    const sizeWork = this.system.locals.parts.sizeWork + CALL_WORK * largeSteps
-    return this.#steps + this.#backlogWork + CALL_WORK * handlerCalls + stepsOfWideWork(wideWork) + sizeWork
+    const work = this.#steps + this.#backlogWork + CALL_WORK * handlerCalls + stepsOfWideWork(wideWork)
+    return Math.max(work, Math.floor(this.#meter.total))
   }
 
   get steps(): number {
@@ -235,7 +230,8 @@ export class ConfigurationSearch {
     step.alternative = select(system.alternativeCount(before!, event))
     const saved = this.#save(system.successor(before!, event, step.alternative), depth + 1)
     const reaction = system.lastReaction
-    this.#backlogWork += workOfStep(system, before!) - 1
+    this.#backlogWork += workOfBacklog(system, before!)
+    this.#meter.addStep(before!, reaction)
     this.#monitor.checkState(this.judge, saved.state!, step, ++this.#steps, { before: before!, event })
     const changed: number[] = []
     this.#features.moveTo(saved.state!, changed)
@@ -248,7 +244,6 @@ export class ConfigurationSearch {
 
   #classify(reaction: number): void {
     if (this.#situationByReaction.has(reaction)) return
-    this.#largeValues?.addReaction(reaction)
     const situation = this.#classifier.of(this.system.reactions.reaction(reaction))
     this.#situationByReaction.set(reaction, situation)
     this.situations.add(situation)

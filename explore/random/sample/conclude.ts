@@ -1,6 +1,7 @@
 /** Merges the results of batches. Pure: the totals do not depend on which worker ran which batch. */
 
 import { Diagnostics } from '../../../kernel/guards/index.js'
+import { addExtraWork, NO_EXTRA_WORK } from '../../../kernel/internal.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { type Activity, mergeActivities } from '../../judging/coverage/activity.js'
 import { Coverage } from '../../judging/coverage/coverage.js'
@@ -16,7 +17,9 @@ export class PropertyFindings {
   runs = 0
   steps = 0
   /** @internal */
-  largeElements = 0
+  extraWork = NO_EXTRA_WORK
+  /** @internal */
+  lateWork = 0
   handlerCalls = 0
   lookups = 0
 
@@ -28,7 +31,8 @@ export class PropertyFindings {
   add(batch: BatchResult): void {
     this.runs += batch.runs
     this.steps += batch.steps
-    this.largeElements += batch.largeElements ?? 0
+    if (batch.extraWork !== undefined) this.extraWork = addExtraWork(this.extraWork, batch.extraWork)
+    this.lateWork += batch.lateWork ?? 0
     this.handlerCalls += batch.handlerCalls
     this.lookups += batch.lookups
     this.coverage.add(batch.coverage)

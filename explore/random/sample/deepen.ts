@@ -6,6 +6,7 @@
  * It is not enough that some runs are judged. Those that a fault ended early say nothing about the end of the workload.
  */
 import { catchModelError, ModelError, type Run } from '../../../kernel/index.js'
+import { allowanceOfRuns, WorkMeter } from '../../../kernel/internal.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { Sampler } from './sampler.js'
 
@@ -29,8 +30,43 @@ const FIRST_RUNS = 20
 /** Each doubled depth is tried until this many runs have been too short for it as well. */
 const FAILED_TRIALS_MAX = 2
 
-/** Makes the first runs of a depth while `goesOn` returns true. Returns the error of the model, if it failed. */
-type RunMaker = (depth: number, goesOn: (run: Run) => boolean) => ModelError | undefined
+/** The extra work of one run above which no greater depth is tried. Growing states make a run of twice the length four times as costly. */
+const RUN_WORK_MAX = 50_000
+
+/** Makes the first runs of a depth. */
+class FirstRuns {
+  /** The size of the latest sample, which is smaller if its runs were costly. */
+  size = FIRST_RUNS
+  #isTooCostly = false
+
+  constructor(
+    private readonly sampler: Sampler,
+    private readonly seed: number,
+    private readonly shouldStop: () => boolean,
+  ) {}
+
+  get mayDeepen(): boolean {
+    return !this.#isTooCostly && !this.shouldStop()
+  }
+
+  /** Goes on while `goesOn` returns true. Returns the error of the model, if it failed. */
+  make(depth: number, goesOn: (run: Run) => boolean): ModelError | undefined {
+    const meter = new WorkMeter(this.sampler.system)
+    let made = 0
+    this.size = FIRST_RUNS
+    const visit = (run: Run): boolean => {
+      const before = meter.total
+      meter.addRun(run)
+      made++
+      this.#isTooCostly ||= meter.total - before > RUN_WORK_MAX
+      if (meter.total > allowanceOfRuns(FIRST_RUNS)) this.size = made
+      return goesOn(run) && made < this.size && !this.shouldStop()
+    }
+    const request = { seed: this.seed, start: 0, count: FIRST_RUNS, depth }
+    const result = catchModelError(() => this.sampler.forEachRun(request, visit))
+    return result instanceof ModelError ? result : undefined
+  }
+}
 
 /** `properties` are the `finally` properties, if any. The result depends only on them, the model and the request. */
 export function deepen(
@@ -39,42 +75,37 @@ export function deepen(
   request: DeepeningRequest,
   shouldStop: () => boolean,
 ): Deepening {
-  const makeRuns: RunMaker = (depth, goesOn) => {
-    const runs = { seed: request.seed, start: 0, count: FIRST_RUNS, depth }
-    const result = catchModelError(() => sampler.forEachRun(runs, (run) => goesOn(run) && !shouldStop()))
-    return result instanceof ModelError ? result : undefined
-  }
+  const runs = new FirstRuns(sampler, request.seed, shouldStop)
   const isJudged = ({ states }: Run): boolean =>
     properties.every((each) => states.findLastIndex((state) => sampler.judge.isQuiescent(state, each)) >= 0)
-  const forFinally = properties.length === 0 ? undefined : depthForQuiescence(makeRuns, isJudged, request, shouldStop)
+  const forFinally = properties.length === 0 ? undefined : depthForQuiescence(runs, isJudged, request)
   // Runs that become quiescent have no operations left.
   const isSettled = forFinally === 'suffices' || sampler.system.cluster.clients.length === 0
   const start = typeof forFinally === 'number' ? forFinally : request.depth
-  const depth = isSettled ? start : depthForOperations(makeRuns, { ...request, depth: start }, shouldStop)
+  const depth = isSettled ? start : depthForOperations(runs, { ...request, depth: start })
   return shouldStop() ? { depth: request.depth, isEndless: false } : { depth, isEndless: forFinally === 'endless' }
 }
 
 /** Returns a greater depth if one is needed and helps. It is `endless` if no run of any depth was judged. */
 function depthForQuiescence(
-  makeRuns: RunMaker,
+  runs: FirstRuns,
   isJudged: (run: Run) => boolean,
   { depth, depthMax, shortShare }: DeepeningRequest,
-  shouldStop: () => boolean,
 ): number | 'suffices' | 'endless' | 'no-help' {
   const isTooShort = (run: Run, limit: number): boolean => run.length >= limit && !isJudged(run)
   let judged = 0
-  const isLongEnough = (): boolean => judged > (1 - shortShare) * FIRST_RUNS
-  const error = makeRuns(depth, (run) => {
+  const isLongEnough = (): boolean => judged > (1 - shortShare) * runs.size
+  const error = runs.make(depth, (run) => {
     if (!isTooShort(run, depth)) judged++
     return !isLongEnough()
   })
   // The runs of the check meet the same error, and report it.
   if (error !== undefined || isLongEnough()) return 'suffices'
 
-  for (let trial = 2 * depth; trial <= depthMax && !shouldStop(); trial *= 2) {
+  for (let trial = 2 * depth; trial <= depthMax && runs.mayDeepen; trial *= 2) {
     let [failed, helps] = [0, false]
     const hasTrialFailed =
-      makeRuns(trial, (run) => {
+      runs.make(trial, (run) => {
         if (isTooShort(run, trial)) failed++
         else helps = run.length >= depth
         return !helps && failed < FAILED_TRIALS_MAX
@@ -89,19 +120,19 @@ function depthForQuiescence(
  * Doubles the depth while enough runs use the added steps to invoke or complete an operation. So a client that waits forever raises
  * nothing, and a workload that is too long for every depth gets the greatest.
  */
-function depthForOperations(makeRuns: RunMaker, request: DeepeningRequest, shouldStop: () => boolean): number {
-  const needed = request.shortShare * FIRST_RUNS
+function depthForOperations(runs: FirstRuns, request: DeepeningRequest): number {
+  const needed = (): number => request.shortShare * runs.size
   let { depth } = request
-  for (; 2 * depth <= request.depthMax && !shouldStop(); depth *= 2) {
+  for (; 2 * depth <= request.depthMax && runs.mayDeepen; depth *= 2) {
     let [late, early] = [0, 0]
-    const error = makeRuns(2 * depth, ({ system: { at }, states, last }) => {
+    const error = runs.make(2 * depth, ({ system: { at }, states, last }) => {
       if ((states[depth] ?? last)[at.history] === last[at.history]) early++
       else late++
-      return late < needed && early <= FIRST_RUNS - needed
+      return late < needed() && early <= runs.size - needed()
     })
     // The check must report an error that only a longer run meets.
     if (error !== undefined) return error.schedule.length > depth ? 2 * depth : depth
-    if (late < needed) break
+    if (late < needed()) break
   }
   return depth
 }

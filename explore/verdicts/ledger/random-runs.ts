@@ -3,6 +3,7 @@
  * thread, such as the check of a generated scenario or of a remedy. `check` itself spreads its runs over workers, in
  * `runner/check/phases/runs.ts`.
  */
+import { allowanceOfRuns, totalOf } from '../../../kernel/internal.js'
 import type { PropertyFindings } from '../../random/sample/conclude.js'
 import type { BatchRequest, Sampler } from '../../random/sample/sampler.js'
 import type { LedgerPhase, PhaseContext } from './driver.js'
@@ -21,6 +22,8 @@ interface RunBudget extends Pick<BatchRequest, 'seed' | 'depth'> {
   readonly runs: number
   /** The runs in one batch. The ledger is updated, and the properties are selected again, after each. */
   readonly batchRuns: number
+  /** Whether the phase also ends once the runs have spent their allowance of extra work. */
+  readonly paysExtraWork?: boolean
   /** Selects the properties for the next batch, among those without a witness. Selecting none ends the phase. */
   readonly select?: (open: readonly string[]) => readonly string[]
 }
@@ -34,13 +37,15 @@ export const randomRuns = ({
   depth,
   runs,
   batchRuns,
+  paysExtraWork = false,
   select = (open) => open,
 }: RunBudget): LedgerPhase<SamplingContext> => ({
   run({ sampler, findings, ledger }) {
     while (findings.runs < runs) {
       const [start, open] = [findings.runs, select(findings.open)]
-      if (open.length === 0) return
-      findings.add(sampler.batch({ seed, start, count: Math.min(batchRuns, runs - start), depth, open }))
+      const extraWorkMax = paysExtraWork ? allowanceOfRuns(runs) - totalOf(findings.extraWork) : Infinity
+      if (open.length === 0 || extraWorkMax < 0) return
+      findings.add(sampler.batch({ seed, start, count: Math.min(batchRuns, runs - start), depth, open, extraWorkMax }))
       ledger.add(...factsOfRuns(findings))
     }
   },

@@ -31,10 +31,11 @@ export class GuidedProgress {
   }
 
   /**
-   * Adds a result to the totals, and returns the number of new steps. A result counts from the start of its search, and
+   * Adds a result to the totals, and returns the number of new steps that were taken. A result counts from the start of its search, and
    * a search that could not be resumed starts again. So only the steps beyond its earlier results are new.
    */
-  add({ strategy, seed }: GuidedRequest, { steps, rollouts, cells }: GuidedResult): number {
+  add({ strategy, seed }: GuidedRequest, { steps: spent, wideSteps, rollouts, cells }: GuidedResult): number {
+    const steps = spent - wideSteps
     const counted = this.#searches.getOrInsertComputed(`${strategy} ${seed}`, () => ({ steps: 0, rollouts: 0 }))
     const added = steps - counted.steps
     if (added < 0) return 0

@@ -8,12 +8,12 @@
  * decide how many more steps they deserve. `addDirectDoubts` then adds the doubts to the ledger, together with those of
  * the guards, such as a misspelt string in a predicate.
  */
-import type { DirectReport } from '../../../explore/direct/index.js'
+import type { DirectBudget, DirectReport } from '../../../explore/direct/index.js'
 import type { LedgerFact } from '../../../explore/verdicts/ledger/index.js'
 import { standingSuspicions } from '../../../kernel/guards/index.js'
 import { PHASE_BUDGETS } from '../budgets.js'
 import type { SharedPhase, SharedState } from '../check-state.js'
-import { interruptedReport, isMisjudged, needsDirectRuns, runDirectly } from '../direct-runs.js'
+import { affordableDirectRuns, interruptedReport, isMisjudged, needsDirectRuns, runDirectly } from '../direct-runs.js'
 import { hasUnexpectedViolation } from '../goal.js'
 import { allProperties, keepProperties } from '../target-outcome.js'
 import { phaseMemory } from './memory.js'
@@ -32,23 +32,23 @@ export const startDirectRuns: SharedPhase = {
   async run(state) {
     // The report states the fault budgets even if a direct run hangs.
     await findBudgets(state)
-    await openWithDirectRuns(state, QUICK_STEPS)
+    await openWithDirectRuns(state, affordableDirectRuns(QUICK_STEPS))
   },
 }
 
 /** For `exhaust`, whose search may take hours, and must not spend them on a property that it would misjudge. */
-export const makeAllDirectRuns: SharedPhase = { run: (state) => openWithDirectRuns(state, FULL_STEPS) }
+export const makeAllDirectRuns: SharedPhase = { run: (state) => openWithDirectRuns(state, { steps: FULL_STEPS }) }
 
-async function openWithDirectRuns(state: SharedState, steps: number): Promise<void> {
+async function openWithDirectRuns(state: SharedState, budget: DirectBudget): Promise<void> {
   if (!needsDirectRuns(state.target)) return
   memoryOf(state).steps = 0
-  await extendDirectRuns(state, steps)
+  await extendDirectRuns(state, budget)
   state.restrictTo(keepProperties(state.target, (each) => !isMisjudged(state.evidence.direct, each)))
 }
 
 /**
- * Extends the direct runs once the verdicts are known. A target with a proof gets the full budget. So does one with any
- * other pass, unless `--quick` or a violation has cut its searches short.
+ * Extends the direct runs once the verdicts are known. A target with a proof gets all steps, at any cost. One with any
+ * other pass gets those that it can afford, unless `--quick` or a violation has cut its searches short.
  */
 export const finishDirectRuns: SharedPhase = {
   isMandatory: true,
@@ -61,24 +61,27 @@ export const finishDirectRuns: SharedPhase = {
     const hasProof = passes.some(({ name }) => ledger.about(name).searched?.end === 'complete')
     const hasViolation = target.caughtBy !== null || hasUnexpectedViolation(verdicts)
     const isShort = plan.quick !== undefined || hasViolation || evidence.isCutByOtherConfig === true
-    await extendDirectRuns(state, hasProof || (passes.length > 0 && !isShort) ? FULL_STEPS : QUICK_STEPS)
+    const affordable = affordableDirectRuns(passes.length > 0 && !isShort ? FULL_STEPS : QUICK_STEPS)
+    await extendDirectRuns(state, hasProof ? { steps: FULL_STEPS } : affordable)
     // The code as written takes steps that no search has seen, so only longer direct runs can find a violation among
     // them.
-    if (evidence.direct?.divergent.length && !hasViolation) await extendDirectRuns(state, FULL_STEPS)
+    if (evidence.direct?.divergent.length && !hasViolation)
+      await extendDirectRuns(state, affordableDirectRuns(FULL_STEPS))
     const reason = inputs.stop.reason()
     if (reason !== undefined && memory.steps < (hasProof ? FULL_STEPS : QUICK_STEPS))
       evidence.direct = mergeReports(evidence.direct, interruptedReport(passes, reason))
   },
 }
 
-async function extendDirectRuns(state: SharedState, steps: number): Promise<void> {
+async function extendDirectRuns(state: SharedState, budget: DirectBudget): Promise<void> {
+  const { steps } = budget
   const { inputs, target, plan, evidence } = state
   const memory = memoryOf(state)
   const earlierSteps = memory.steps ?? 0
   if (earlierSteps >= steps) return
   if (earlierSteps > 0) state.announce('direct runs')
   memory.steps = steps
-  const report = await runDirectly(inputs, target, plan.faults, steps)
+  const report = await runDirectly(inputs, target, plan.faults, budget)
   if (report === undefined) memory.steps = earlierSteps
   else evidence.direct = mergeReports(evidence.direct, report)
 }

@@ -17,6 +17,7 @@ import { besideBoundedSearch } from './bounded.js'
 import { searchLaterHorizons } from './deadlines.js'
 import { deepenRuns } from './depth.js'
 import { addDirectDoubts, finishDirectRuns, startDirectRuns } from './direct.js'
+import { fitRoundToWork } from './extra-work.js'
 import { confirmFirstFindings } from './first-findings.js'
 import { guideSafety } from './guided.js'
 import { compareInherited } from './inherited.js'
@@ -64,6 +65,7 @@ export function checkPhases(isShrunk?: (property: string) => boolean): CheckPhas
     ],
     round: [
       sampleRuns,
+      fitRoundToWork,
       addStoredViolations,
       besideBoundedSearch(shrink),
       searchForProof,

@@ -16,7 +16,7 @@ import { budgetPerRun } from '../budgets.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
 import { isSafetySettled } from '../proof.js'
 import { phaseMemory } from './memory.js'
-import { BATCH_FINISH_MS, BATCH_RUNS, type BatchAttempt, runBatch, stuckRunsOf } from './runs.js'
+import { BATCH_FINISH_MS, BATCH_RUNS, type BatchAttempt, batchLimitOf, runBatch, stuckRunsOf } from './runs.js'
 
 /**
  * The number of these runs for each whole batch of ordinary runs. Counting by whole batches lets a shard compute its
@@ -24,8 +24,8 @@ import { BATCH_FINISH_MS, BATCH_RUNS, type BatchAttempt, runBatch, stuckRunsOf }
  */
 const LATE_RUNS_PER_BATCH = BATCH_RUNS * budgetPerRun('lateRuns')
 
-/** `runs` counts the runs with late messages so far, so that the next round continues after them. */
-const memoryOf = phaseMemory(() => ({ runs: 0 }))
+/** `runs` counts the runs with late messages so far. The next round continues after `offered`, which is more if costly batches ended early. */
+const memoryOf = phaseMemory(() => ({ runs: 0, offered: 0 }))
 
 export const sampleLateRuns: CheckPhase = {
   async run(state) {
@@ -33,14 +33,15 @@ export const sampleLateRuns: CheckPhase = {
     if (!round.hasLateRuns || runs.activity?.hasMessages !== true || !modelKind(target.protocol).hasNetwork) return
     const total = Math.floor(runs.runs / BATCH_RUNS) * LATE_RUNS_PER_BATCH
     const memory = memoryOf(state)
-    const due = total - memory.runs
+    const due = total - memory.offered
     if (due === 0 || state.isDecided || isSafetySettled(state.assessment())) return
     const { seed, depth, window } = round
     const open = target.properties.map(({ name }) => name).filter((name) => !ledger.hasWitness(name))
     const begin = (start: number) => {
       const count = LATE_RUNS_PER_BATCH
       state.announce('runs with late messages', { done: memory.runs, total })
-      return { count, batch: runBatch(state, { seed, start, count, depth, open, statesBelow: 0 }) }
+      const request = { seed, start, count, depth, open, statesBelow: 0, ...batchLimitOf(round, count) }
+      return { count, batch: runBatch(state, request) }
     }
     const take = ({ start, value, error }: BatchAttempt): boolean => {
       if (value !== undefined) record(state, value)
@@ -48,7 +49,7 @@ export const sampleLateRuns: CheckPhase = {
         ledger.add(errorFact(error, { source: 'run', origin: { run: start + (value?.runs ?? 0) } }))
       return error !== undefined || state.isDecided
     }
-    const start = FIRST_LATE_RUN + Math.ceil(round.start / BATCH_RUNS) * LATE_RUNS_PER_BATCH + memory.runs
+    const start = FIRST_LATE_RUN + Math.ceil(round.start / BATCH_RUNS) * LATE_RUNS_PER_BATCH + memory.offered
     await consumeBatches({ start, runs: due, window, begin, take, finishMs: BATCH_FINISH_MS }, inputs.stop)
   },
 }
@@ -61,6 +62,7 @@ function record(state: CheckState, batch: BatchResult): void {
   ledger.add(...factsOfRuns(findings).filter(({ type }) => type !== 'sampled'))
   stuckRunsOf(state).push(...(batch.stuckRuns ?? []))
   memory.runs += batch.runs
+  memory.offered += LATE_RUNS_PER_BATCH
   state.note({ lateRuns: memory.runs })
   state.addFurtherBudgets(findings.activity?.budgets ?? [])
   inputs.onBatch?.(batch)

@@ -2,6 +2,7 @@
 
 export { assumptionPhrases } from './assumptions.js'
 export { guidedCommand } from './commands.js'
+export { costlyStepsTexts } from './costly-steps.js'
 export { errorBudgetOf } from './error-budget.js'
 export { budgetsText, countOfBudget, limitsText, reachedWithText } from './faults-text.js'
 export { livenessGaps, livenessPassText } from './liveness-text.js'

@@ -12,6 +12,7 @@ import { RUNS_DEFAULT } from '../options.js'
 import type { CheckContext } from '../report-context.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import { commandForFiles } from './commands.js'
+import { runGrowthText } from './costly-steps.js'
 import { furtherLivenessSearch, isTooWideToExhaust } from './liveness-text.js'
 import { provedScopesOf, scopeCommand } from './scopes.js'
 import { allStatesCommand, unprovedPasses } from './searched-text.js'
@@ -32,7 +33,7 @@ export function proofStep(outcome: TargetOutcome, context: CheckContext): NextSt
   if (target.caughtBy !== null || unprovedPasses(outcome).length === 0) return undefined
   // If the check made no search of real code, the code is too slow for one or cannot be searched, so none is suggested.
   if (searched === undefined && target.protocol.definition.runtime !== undefined) return undefined
-  const isUnbounded = unboundedGrowthOf(outcome) !== undefined
+  const isUnbounded = unboundedGrowthOf(outcome) !== undefined || runGrowthText(outcome) !== undefined
   if (!searched?.requested.isGrowing && !isUnbounded && !isTooWideToExhaust(outcome)) {
     const all = properties.some(({ verdict }) => verdict === 'invalid') ? ' --all' : ''
     return { purpose: 'all states', command: allStatesCommand(outcome, context) + all }
@@ -96,15 +97,25 @@ const provedBoundOf = (outcome: TargetOutcome) =>
 export const searchHints = (outcome: TargetOutcome): string[] =>
   [boundHint(outcome), obsoleteHint(outcome)].filter((hint) => hint !== undefined)
 
-/** Names what grows. A bound is advised only if the check has made a proof with it. */
-function boundHint(outcome: TargetOutcome): string | undefined {
+function searchGrowthText(outcome: TargetOutcome): string | undefined {
   const growth = unboundedGrowthOf(outcome)
   if (growth === undefined || unprovedPasses(outcome).length === 0) return undefined
   const part = growth.part.replace(/^variable /, 'values of ')
-  const finding = `The search ended at ${withCommas(growth.to)} ${part}, and found ever more.`
+  return `The search ended at ${withCommas(growth.to)} ${part}, and found ever more.`
+}
+
+/** Names what grows. A bound is advised if the check has made a proof with it, or if the growth has made the runs slow. */
+function boundHint(outcome: TargetOutcome): string | undefined {
+  const finding = searchGrowthText(outcome) ?? runGrowthText(outcome)
+  if (finding === undefined) return undefined
   const bound = hasEndlessTimeouts(outcome) ? provedBoundOf(outcome)?.budgets.timeout : undefined
-  if (bound === undefined) return finding
-  return `${finding} For a proof, bound the timeouts: declare \`bounds: { timeout: ${bound} }\` in the protocol.`
+  if (bound !== undefined)
+    return `${finding} For a proof, bound the timeouts: declare \`bounds: { timeout: ${bound} }\` in the protocol.`
+  if (runGrowthText(outcome) === undefined) return finding
+  if (!modelKind(outcome.target.protocol).hasFaults) return `${finding} Bound them with a \`constraint\` in the machine.`
+  return hasEndlessTimeouts(outcome)
+    ? `${finding} Bound the timeouts with \`bounds\` in the protocol.`
+    : `${finding} Bound what the nodes store and send.`
 }
 
 /**

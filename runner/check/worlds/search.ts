@@ -25,7 +25,7 @@ import type { Answers } from '../../workers/messages.js'
 import { BEYOND, type StageTurn } from '../beyond/policy.js'
 import { PHASE_BUDGETS } from '../budgets.js'
 import type { WithComparedSteps } from '../change/compared-steps.js'
-import { runDirectly } from '../direct-runs.js'
+import { affordableDirectRuns, runDirectly } from '../direct-runs.js'
 import { hasMixedWorkload } from '../mixed-workload.js'
 import {
   allProperties,
@@ -230,7 +230,8 @@ export class WorldSearch implements FurtherSearch {
   async #doubtsIn({ config }: WorldFailure): Promise<DirectReport['doubts']> {
     const target = this.#targetIn(config, undefined)
     const report =
-      target && runDirectly(this.context, { ...target, copy: 'new' }, undefined, PHASE_BUDGETS.direct.quick)
+      target &&
+      runDirectly(this.context, { ...target, copy: 'new' }, undefined, affordableDirectRuns(PHASE_BUDGETS.direct.quick))
     // The check that confirms the failure meets an error too, and reports it.
     return (await report?.catch(() => undefined))?.doubts ?? []
   }
