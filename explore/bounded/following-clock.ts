@@ -63,7 +63,8 @@ export class FollowingSearch {
         for (const longer of this.#extensionsOf(run)) {
           yield longer
           meter.addStep(run.last, longer.reactions.at(-1)!)
-          this.isCut = this.states + STATES_PER_PROBE * this.#deadlines.probes >= limit || meter.total > allowanceOfSteps(limit)
+          this.isCut =
+            this.states + STATES_PER_PROBE * this.#deadlines.probes >= limit || meter.total > allowanceOfSteps(limit)
           if (this.isCut) return
           next.push(longer)
         }

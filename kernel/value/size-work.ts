@@ -12,7 +12,8 @@ const SMALL_MAX = { elements: 32, characters: 1_024 }
  */
 const PER_UNIT = { elements: 4, objectKeys: 1, characters: 256 }
 
-export const workOfText = ({ length }: string): number => Math.max(0, length - SMALL_MAX.characters) / PER_UNIT.characters
+export const workOfText = ({ length }: string): number =>
+  Math.max(0, length - SMALL_MAX.characters) / PER_UNIT.characters
 
 export const workOfCollection = (size: number, hasObjectKeys: boolean): number =>
   Math.max(0, size - SMALL_MAX.elements) / (hasObjectKeys ? PER_UNIT.objectKeys : PER_UNIT.elements)

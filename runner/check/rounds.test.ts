@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest'
+import { NO_EXTRA_WORK } from '../../kernel/internal.js'
 import { largestPlan } from './group-plans.js'
 import { turnsOf } from './guided/plan.js'
 import { GuidedProgress } from './guided/progress.js'
 import { type Round, RoundSchedule } from './rounds.js'
-import { withRunsByWork, withWorkBySize } from './run-work.js'
+import { withAffordableWork, withRunsByWork } from './run-work.js'
 
 const planOf = (flags = {}) => largestPlan({ seed: 1, workers: 1, database: false, ...flags }, [], false)
 const limitsOf = ({ runs, searchStates, guided }: Round) => [runs, searchStates, guided!.steps]
@@ -50,15 +51,17 @@ test('long runs count as several, only in a small share and down to its minimum'
   expect([runsAt(10, 500), runsAt(60, 500), runsAt(1_000, 500), runsAt(1_000)]).toEqual([4_000, 2_000, 500, 4_000])
 })
 
-test('large states lower the runs and the guided steps, unless a flag gave them', () => {
-  const limitsAt = (elementsPerRun: number, flags = {}) => {
-    const { runs, guided } = withWorkBySize(planOf(flags), { runs: 100, largeElements: 100 * elementsPerRun })
+test('extra work lowers the runs and the guided steps, unless a flag gave them', () => {
+  const limitsAt = (perRun: number, flags = {}, lacksAnswer = false) => {
+    const made = { runs: 100, steps: 100 * 50, extraWork: { ...NO_EXTRA_WORK, values: 100 * perRun } }
+    const { runs, guided } = withAffordableWork({ ...planOf(flags), lacksAnswer }, made)
     return [runs, guided?.steps]
   }
-  expect(limitsAt(3_200)).toEqual([10_000, 300_000])
-  expect(limitsAt(12_800)).toEqual([2_500, 75_000])
-  expect(limitsAt(3_200 * 1_024)).toEqual([100, 293])
-  expect(limitsAt(12_800, { runs: 10_000, guided: 50_000 })).toEqual([10_000, 50_000])
+  expect(limitsAt(32)).toEqual([10_000, 300_000])
+  expect(limitsAt(200)).toEqual([1_600, 80_000])
+  expect(limitsAt(200, {}, true)).toEqual([6_400, 80_000])
+  expect(limitsAt(100_000)).toEqual([100, 0])
+  expect(limitsAt(200, { runs: 10_000, guided: 50_000 })).toEqual([10_000, 50_000])
 })
 
 test('every strategy has an early turn, unless a flag gives the steps or the strategy', () => {

@@ -1,5 +1,6 @@
 /** Random runs in the setting of a counterexample, and the recheck of a changed model with them. */
 import type { Run } from '../../../kernel/index.js'
+import { allowanceOfRuns, WorkMeter } from '../../../kernel/internal.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { Judge } from '../../judging/judge.js'
 import type { Scheduler } from '../../walks/schedulers/index.js'
@@ -28,16 +29,19 @@ export function runNear(near: Run, index: number): Run {
 export const violatesAny = (run: Run, judge: Judge, properties: readonly AnyProperty[]): boolean =>
   properties.some((property) => judge.failsAt(run, property) !== undefined)
 
-/** Returns the runs of a recheck, up to the first that violates a property. */
+/** Returns the runs of a recheck, up to the first that violates a property. One whose runs are too costly to make them all does not pass. */
 export function recheckRuns(
   near: Run,
   judge: Judge,
   properties: readonly AnyProperty[],
-): { runs: Run[]; hasPassed: boolean } {
+): { runs: Run[]; hasPassed: boolean; extraWork: number } {
   const runs: Run[] = []
+  const meter = new WorkMeter(near.system)
   for (let i = 0; i < RECHECK_RUNS; i++) {
     runs.push(runNear(near, i))
-    if (violatesAny(runs[i]!, judge, properties)) return { runs, hasPassed: false }
+    meter.addRun(runs[i]!)
+    if (violatesAny(runs[i]!, judge, properties) || meter.total > allowanceOfRuns(RECHECK_RUNS))
+      return { runs, hasPassed: false, extraWork: meter.total }
   }
-  return { runs, hasPassed: true }
+  return { runs, hasPassed: true, extraWork: meter.total }
 }

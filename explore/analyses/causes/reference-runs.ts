@@ -9,6 +9,7 @@ import {
   type System,
   toJson,
 } from '../../../kernel/index.js'
+import { allowanceOfRuns, WorkMeter } from '../../../kernel/internal.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { Trace } from '../../../traces/index.js'
 import { Judge } from '../../judging/judge.js'
@@ -61,10 +62,12 @@ export class ReferenceRuns {
     const judge = new Judge(failing.system)
     this.spectrum = new Spectrum(executions)
     this.spectrum.add(failing, 'failing')
-    for (let i = 0; i < SPECTRUM_RUNS; i++) {
+    const meter = new WorkMeter(failing.system)
+    for (let i = 0; i < SPECTRUM_RUNS && meter.total <= allowanceOfRuns(SPECTRUM_RUNS); i++) {
       // The model may have further mistakes, which are not the subject here.
       const judged = unlessBroken(() => {
         const run = runNear(failing, i)
+        meter.addRun(run)
         if (i < RECHECK_RUNS) {
           if (judge.isQuiescent(run.last, property)) this.#quiescent++
           for (const other of others.filter(isReachability)) {

@@ -1,5 +1,6 @@
 /** Tries changes of one expression on a counterexample, and rechecks the most promising of those that make it pass. */
 import { type Run, systemKind } from '../../../kernel/index.js'
+import { WorkMeter } from '../../../kernel/internal.js'
 import { recordSteps } from '../../../traces/index.js'
 import { searchAll } from '../../counterexamples/prove.js'
 import { Judge } from '../../judging/judge.js'
@@ -67,11 +68,14 @@ export function tryChanges(
     executions.probes.during(outsideHandlers, () => {
       const system = unlessBroken(() => changedSystem(trace, changed))
       if (system === undefined) return
+      const meter = new WorkMeter(system)
       unlessBroken(() => {
         const near = passingCounterpart(trace, system, bind(property))
-        if (near !== undefined) examine(near, bind)
+        if (near === undefined) return
+        meter.addRun(near)
+        examine(near, bind)
       })
-      spent += trace.steps.length + system.reactions.handlerCalls * WORK.perCall
+      spent += trace.steps.length + (system.reactions.handlerCalls + meter.total) * WORK.perCall
     })
   }
   const removing: { readonly change: ExpressionChange; readonly disturbance: number }[] = []
@@ -95,8 +99,8 @@ export function tryChanges(
     rechecked++
     ifRemoving(change, (near, bind) => {
       const judge = new Judge(near.system)
-      const { runs, hasPassed } = recheckRuns(near, judge, [property, ...others].map(bind))
-      spent += runs.reduce((sum, { length }) => sum + length, 0)
+      const { runs, hasPassed, extraWork } = recheckRuns(near, judge, [property, ...others].map(bind))
+      spent += runs.reduce((sum, { length }) => sum + length, 0) + extraWork * WORK.perCall
       const isPassing =
         hasPassed && !violatesAny(near, judge, others.map(bind)) && reference.isKeptBy(runs, judge, bind)
       if (!isPassing) return

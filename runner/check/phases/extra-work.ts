@@ -29,7 +29,8 @@ export const fitRoundToWork: CheckPhase = {
 
 /** The largest searches are made in the hope of a proof, which states that still grow at the end of the runs do not allow. */
 function withoutLargestSearches(round: Round, { plan, evidence }: CheckState): Round {
-  const limitOf = (whole: number): number => Math.max(ROUND_GROWTH * FIRST_ROUND.states, Math.ceil(whole / ROUND_GROWTH))
+  const limitOf = (whole: number): number =>
+    Math.max(ROUND_GROWTH * FIRST_ROUND.states, Math.ceil(whole / ROUND_GROWTH))
   const isNeedless = evidence.searched !== undefined && round.searchStates > limitOf(plan.searchStates)
   const max = Math.min(round.livenessStates.max, limitOf(plan.livenessStates.max))
   return {

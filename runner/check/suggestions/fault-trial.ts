@@ -2,6 +2,7 @@
 
 import { DEPTH_DEFAULT } from '../../../explore/index.js'
 import { isShipped, ModelError } from '../../../kernel/index.js'
+import { allowanceOfRuns } from '../../../kernel/internal.js'
 import type { BudgetName } from '../../../kernel/system/index.js'
 import type { FaultBudgets } from '../../loading/fault-budgets.js'
 import type { Target } from '../../loading/targets.js'
@@ -71,7 +72,15 @@ async function tryFaults(
 ): Promise<ModelError | undefined> {
   if (stop.reason() !== undefined) return undefined
   const count = target.protocol.definition.runtime === undefined ? RUNS.handlers : RUNS.realCode
-  const request = { seed: SEED, start: 0, count, depth: DEPTH_DEFAULT, open: [], statesBelow: 0 }
+  const request = {
+    seed: SEED,
+    start: 0,
+    count,
+    depth: DEPTH_DEFAULT,
+    open: [],
+    statesBelow: 0,
+    extraWorkMax: allowanceOfRuns(count),
+  }
   try {
     await awaitJob(pool, pool.run({ type: 'trial', target: wireTarget(target, faults), request }), stop)
     return undefined

@@ -112,7 +112,8 @@ function boundHint(outcome: TargetOutcome): string | undefined {
   if (bound !== undefined)
     return `${finding} For a proof, bound the timeouts: declare \`bounds: { timeout: ${bound} }\` in the protocol.`
   if (runGrowthText(outcome) === undefined) return finding
-  if (!modelKind(outcome.target.protocol).hasFaults) return `${finding} Bound them with a \`constraint\` in the machine.`
+  if (!modelKind(outcome.target.protocol).hasFaults)
+    return `${finding} Bound them with a \`constraint\` in the machine.`
   return hasEndlessTimeouts(outcome)
     ? `${finding} Bound the timeouts with \`bounds\` in the protocol.`
     : `${finding} Bound what the nodes store and send.`
