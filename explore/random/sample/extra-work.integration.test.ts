@@ -1,6 +1,6 @@
 /** A batch counts the extra work of its runs, whatever its sampler has seen before, and ends at its limit. */
 import { Range } from 'immutable'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import type { AnyProtocol } from '../../../kernel/index.js'
 import { type ExtraWork, NO_EXTRA_WORK } from '../../../kernel/internal.js'
 import { finallyHolds } from '../../../properties/index.js'
@@ -66,21 +66,15 @@ test('a batch ends with the run that passes its limit', () => {
 })
 
 test('no greater depth is tried after a very costly run', () => {
-  const longestRunOf = (entries: number): number => {
-    let longest = 0
-    const model = writerOf((state) => {
-      longest = Math.max(longest, state.steps)
-      return [{ state: state.set('log', state.log.concat(Range(0, entries))) }]
-    })
+  const depthsTriedWith = (length: number): number[] => {
     const property = finallyHolds('ends', () => true)
-    deepen(
-      new Sampler(model, [property]),
-      [property],
-      { seed: 1, depth: 10, depthMax: 80, shortShare: 1 / 4 },
-      () => false,
-    )
-    return longest
+    const sampler = new Sampler(textWriter(length), [property])
+    const forEachRun = vi.spyOn(sampler, 'forEachRun')
+    // A run that is not quiescent is too short, and asking the judge would only repeat the costly steps.
+    vi.spyOn(sampler.judge, 'isQuiescent').mockReturnValue(false)
+    deepen(sampler, [property], { seed: 1, depth: 10, depthMax: 80, shortShare: 1 / 4 }, () => false)
+    return forEachRun.mock.calls.map(([{ depth }]) => depth)
   }
-  expect(longestRunOf(0)).toBeGreaterThanOrEqual(80)
-  expect(longestRunOf(1_200)).toBeLessThan(40)
+  expect(depthsTriedWith(10)).toEqual([10, 20, 40, 80])
+  expect(depthsTriedWith(700_000)).toEqual([10, 20])
 })

@@ -14,7 +14,7 @@ async function check(model: AnyProtocol, flags: Partial<CheckFlags> = {}, stepsM
   const made = { runs: 0, directLimits: [] as unknown[] }
   const { outcomes } = await checkInProcess(
     suite(model as never, [property] as never),
-    { quick: true, states: 0, depth: 40, ...flags },
+    { quick: true, workers: 1, states: 0, depth: 40, ...flags },
     {
       onAnswer(job, answer) {
         if (job.type === 'batch') made.runs += (answer as { runs: number }).runs
