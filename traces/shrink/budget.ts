@@ -4,7 +4,7 @@
  */
 import { OUTCOMES_PER_STEP } from '../../kernel/base/index.js'
 import type { Run, System } from '../../kernel/index.js'
-import { WorkMeter } from '../../kernel/internal.js'
+import { ORDINARY_TRIES_MAX, WorkMeter, workOfCalls } from '../../kernel/internal.js'
 
 /**
  * The kinds of pass, the most productive first:
@@ -33,10 +33,39 @@ const WORK_PER_DRAW = 80 * WORK_PER_OUTCOME
 /** This is less than a unit of extra work takes, since a short counterexample is worth more than the same time in runs. */
 const WORK_PER_EXTRA = 20
 
+/** The work of the distinct steps of all candidates in one system, beyond one unit for each step. */
+class StepPrices {
+  readonly #meter: WorkMeter
+  /** By their reactions. */
+  readonly #draws = new Set<number>()
+  /** The states of a machine with many actions. Replacing a step that is disabled in one of them tries all the others. */
+  readonly #triedStates = new Set<number>()
+  readonly #extraActions: number
+
+  constructor(private readonly system: System) {
+    this.#meter = new WorkMeter(system)
+    this.#extraActions = system.native === undefined ? 0 : system.inFlight(system.initial).length - ORDINARY_TRIES_MAX
+  }
+
+  get total(): number {
+    const { total, work } = this.#meter
+    const extra = total - work.outcomes + workOfCalls(this.#extraActions * this.#triedStates.size)
+    return (
+      WORK_PER_EXTRA * extra + WORK_PER_OUTCOME * OUTCOMES_PER_STEP * work.outcomes + WORK_PER_DRAW * this.#draws.size
+    )
+  }
+
+  add(candidate: Run): void {
+    const { native } = this.system
+    this.#meter.addRun(candidate)
+    if (native !== undefined) for (const id of candidate.reactions) if (native.costOf(~id)) this.#draws.add(id)
+    if (this.#extraActions > 0) for (const [local] of candidate.states) this.#triedStates.add(local!)
+  }
+}
+
 export class ShrinkBudget {
   readonly spent: Record<ShrinkPass, number> = { removal: 0, search: 0, simplification: 0, replacement: 0 }
-  /** What has been paid for in each system. A draw is known by its reaction. */
-  readonly #paid = new WeakMap<System, { readonly meter: WorkMeter; readonly draws: Set<number> }>()
+  readonly #prices = new WeakMap<System, StepPrices>()
   /** The choices of the runs that no replacement improves. */
   readonly #irreplaceable = new WeakMap<System, Set<string>>()
 
@@ -61,15 +90,10 @@ export class ShrinkBudget {
 
   /** A step that no earlier candidate took may have needed a call of its handler, so it counts with its extra work. */
   spendOn(pass: ShrinkPass, candidate: Run): void {
-    const { system, reactions, length } = candidate
-    const { meter, draws } = this.#paid.getOrInsertComputed(system, () => ({
-      meter: new WorkMeter(system),
-      draws: new Set(),
-    }))
-    const before = priceOf(meter, draws)
-    meter.addRun(candidate)
-    if (system.native !== undefined) for (const id of reactions) if (system.native.costOf(~id)) draws.add(id)
-    this.spend(pass, length + priceOf(meter, draws) - before)
+    const prices = this.#prices.getOrInsertComputed(candidate.system, (system) => new StepPrices(system))
+    const before = prices.total
+    prices.add(candidate)
+    this.spend(pass, candidate.length + prices.total - before)
   }
 
   /** A run is shrunk again after each search, mostly unchanged, and its replacements are not worth paying for twice. */
@@ -81,8 +105,5 @@ export class ShrinkBudget {
     this.#irreplaceable.getOrInsertComputed(run.system, () => new Set()).add(keyOf(run))
   }
 }
-
-const priceOf = ({ total, work: { outcomes } }: WorkMeter, draws: ReadonlySet<number>): number =>
-  WORK_PER_EXTRA * (total - outcomes) + WORK_PER_OUTCOME * OUTCOMES_PER_STEP * outcomes + WORK_PER_DRAW * draws.size
 
 const keyOf = ({ choices }: Run): string => choices.map(({ event, alternative }) => `${event} ${alternative}`).join()
