@@ -9,20 +9,6 @@ export { locateHandler } from './protocol/handler-location.js'
 export type { AnyOf } from './protocol/protocol.js'
 export { baseOf, isDefinedByCall, isSimplifiable, markHasLemmas, markSimplifiable } from './protocol/provenance.js'
 export { type RoleHandler, wrapAllHandlers, wrapHandlers } from './protocol/wrap-handlers.js'
-export {
-  addExtraWork,
-  allowanceOfRuns,
-  allowanceOfSteps,
-  type ExtraWork,
-  NO_EXTRA_WORK,
-  ORDINARY_TRIES_MAX,
-  totalOf,
-  ValueMeter,
-  WATCHED_ACTIONS_STRIDE,
-  WorkMeter,
-  workOfBacklog,
-  workOfCalls,
-} from './run/extra-work.js'
 export { listedRun } from './run/listed-run.js'
 export { timeoutsSpentBy } from './run/run.js'
 export { observerTable, type ViewSource } from './run/view.js'

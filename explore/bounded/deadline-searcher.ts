@@ -1,7 +1,8 @@
 /** One search, or one batch of random runs, with a clock that goes beyond the declared horizon. */
 import { isReachability, isStepProperty } from '../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, type Run, System, type SystemOptions } from '../../kernel/index.js'
-import { allowanceOfSteps, findDeadlines, WorkMeter } from '../../kernel/internal.js'
+import { findDeadlines } from '../../kernel/internal.js'
+import { allowanceOfSteps, WorkMeter } from '../../kernel/run/extra-work/index.js'
 import { buildCluster, ReductionError } from '../../kernel/system/index.js'
 import { CatchUpError, CatchUpLimit, type ExtendedClock } from '../../kernel/system/time/index.js'
 import type { AnyProperty } from '../../properties/index.js'

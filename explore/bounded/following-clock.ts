@@ -14,7 +14,8 @@ import {
   type System,
   timeoutEvent,
 } from '../../kernel/index.js'
-import { allowanceOfSteps, keptDeliveries, NextDeadlines, WorkMeter } from '../../kernel/internal.js'
+import { keptDeliveries, NextDeadlines } from '../../kernel/internal.js'
+import { allowanceOfSteps, WorkMeter } from '../../kernel/run/extra-work/index.js'
 import { tickEvent, ticksAllowed, ticksUntilDue } from '../../kernel/system/time/index.js'
 
 /** Where the clock stops, in ticks from a deadline. */

@@ -1,7 +1,7 @@
 /** Finds the type of message whose deliveries often change nothing. Each such message in flight can double the states of a search. */
 import seedrandom from 'seedrandom'
 import { catchModelError, EVENT, kindOf, operandOf, Run, type State, type System } from '../../kernel/index.js'
-import { allowanceOfRuns, WorkMeter } from '../../kernel/internal.js'
+import { allowanceOfRuns, WorkMeter } from '../../kernel/run/extra-work/index.js'
 import { isIgnored } from '../../kernel/system/index.js'
 import { DEPTH_DEFAULT } from '../walks/schedules.js'
 import { walk } from '../walks/walk.js'

@@ -5,7 +5,7 @@
  */
 import { NARROW_OUTCOMES_MAX, TooManyOutcomes, wideWorkOf, workOfDraw } from '../../kernel/base/index.js'
 import { isLiveness, isStepProperty } from '../../kernel/base/property-kinds/index.js'
-import { ORDINARY_TRIES_MAX, ValueMeter, workOfCalls } from '../../kernel/internal.js'
+import { ORDINARY_TRIES_MAX, ValueMeter, workOfCalls } from '../../kernel/run/extra-work/index.js'
 import type { MachineState, MachineSystem } from '../../kernel/machine/index.js'
 import {
   type DrawnOutcome,

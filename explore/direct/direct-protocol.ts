@@ -17,14 +17,8 @@ import {
   type SystemOptions,
   viewOf,
 } from '../../kernel/index.js'
-import {
-  findLaterTick,
-  isStoppedObserver,
-  locateHandler,
-  Transition,
-  ticksUntilWork,
-  WorkMeter,
-} from '../../kernel/internal.js'
+import { findLaterTick, isStoppedObserver, locateHandler, Transition, ticksUntilWork } from '../../kernel/internal.js'
+import { WorkMeter } from '../../kernel/run/extra-work/index.js'
 import {
   entryOf,
   type Handler,

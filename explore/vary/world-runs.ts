@@ -6,7 +6,7 @@
 import { LimitExceeded, stepsOfWideWork } from '../../kernel/base/index.js'
 import { isLiveness, isQuiescenceProperty } from '../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, catchModelError, ModelError, type Run, type State } from '../../kernel/index.js'
-import { WorkMeter } from '../../kernel/internal.js'
+import { WorkMeter } from '../../kernel/run/extra-work/index.js'
 import { buildCluster } from '../../kernel/system/index.js'
 import { CatchUpError } from '../../kernel/system/time/index.js'
 import type { AnyProperty } from '../../properties/index.js'

@@ -3,7 +3,7 @@
  * takes the first that changes the state. Each listed action is then as likely as if all had been listed.
  */
 import { type ChosenEvent, EVENT, eventOf, operandOf, type Run } from '../../kernel/index.js'
-import { ORDINARY_TRIES_MAX, WATCHED_ACTIONS_STRIDE } from '../../kernel/internal.js'
+import { ORDINARY_TRIES_MAX, WATCHED_ACTIONS_STRIDE } from '../../kernel/run/extra-work/index.js'
 import { drawSeed, LISTED, listAlternatives } from '../../kernel/system/draws/index.js'
 import type { RandomSource } from './schedulers/index.js'
 import { pick } from './schedulers/scheduler.js'

@@ -27,7 +27,6 @@ export {
 } from './value.js'
 export {
   NARROW_OUTCOMES_MAX,
-  OUTCOMES_PER_STEP,
   stepsOfWideWork,
   TooManyOutcomes,
   TooWideForAnySearch,

@@ -1,5 +1,5 @@
 /**
- * The work that the size of a new value adds to a step, in units of extra work (see `kernel/run/extra-work.ts`). A new value is hashed,
+ * The work that the size of a new value adds to a step, in units of extra work (see `kernel/run/extra-work/meter.ts`). A new value is hashed,
  * normalised and read in time linear in its size. The parts of a value are measured separately.
  */
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { NO_EXTRA_WORK } from '../../kernel/internal.js'
+import { NO_EXTRA_WORK } from '../../kernel/run/extra-work/index.js'
 import { largestPlan } from './group-plans.js'
 import { turnsOf } from './guided/plan.js'
 import { GuidedProgress } from './guided/progress.js'

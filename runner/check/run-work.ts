@@ -1,9 +1,9 @@
 /**
  * Gives a configuration fewer runs and steps if they are costly. Limits are counted in runs, but time goes by steps and by their extra
- * work (see `kernel/run/extra-work.ts`). The configurations with the longest runs would otherwise take most of a file's effort, and
+ * work (see `kernel/run/extra-work/meter.ts`). The configurations with the longest runs would otherwise take most of a file's effort, and
  * one whose states grow at every step would take hours.
  */
-import { allowanceOfSteps, type ExtraWork, totalOf } from '../../kernel/internal.js'
+import { allowanceOfSteps, type ExtraWork, totalOf } from '../../kernel/run/extra-work/index.js'
 import { BATCH_RUNS, runAllowanceOf } from './phases/runs.js'
 import type { SamplingPlan } from './sampling-plan.js'
 

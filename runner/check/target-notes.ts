@@ -7,7 +7,7 @@ import type { DeadlineSearch, IdleDeliveries, ScopeProofs } from '../../explore/
 import type { LivenessFinding } from '../../explore/liveness/graph/index.js'
 import type { Unexercised } from '../../explore/verdicts/unexercised/index.js'
 import type { AssumptionAdvice } from '../../kernel/base/assumption-advice/index.js'
-import type { ExtraWork } from '../../kernel/internal.js'
+import type { ExtraWork } from '../../kernel/run/extra-work/index.js'
 import type { GuidedOutput } from './guided/result.js'
 import type { SavedFailure } from './result.js'
 

@@ -2,9 +2,8 @@
  * Bounds the work spent on one counterexample. A unit of work is one step of a candidate, or one state of a search. No
  * count depends on time or on a cache, so every worker cuts shrinking at the same candidate.
  */
-import { OUTCOMES_PER_STEP } from '../../kernel/base/index.js'
 import type { Run, System } from '../../kernel/index.js'
-import { ORDINARY_TRIES_MAX, WorkMeter, workOfCalls } from '../../kernel/internal.js'
+import { ORDINARY_TRIES_MAX, OUTCOMES_PER_STEP, WorkMeter } from '../../kernel/run/extra-work/index.js'
 
 /**
  * The kinds of pass, the most productive first:
@@ -38,7 +37,7 @@ class StepPrices {
   readonly #meter: WorkMeter
   /** By their reactions. */
   readonly #draws = new Set<number>()
-  /** The states of a machine with many actions. Replacing a step that is disabled in one of them tries all the others. */
+  /** The states of a machine with many actions. Replacing a step that is disabled in one of them calls all the others, at a unit each. */
   readonly #triedStates = new Set<number>()
   readonly #extraActions: number
 
@@ -49,7 +48,7 @@ class StepPrices {
 
   get total(): number {
     const { total, work } = this.#meter
-    const extra = total - work.outcomes + workOfCalls(this.#extraActions * this.#triedStates.size)
+    const extra = total - work.outcomes + this.#extraActions * this.#triedStates.size
     return (
       WORK_PER_EXTRA * extra + WORK_PER_OUTCOME * OUTCOMES_PER_STEP * work.outcomes + WORK_PER_DRAW * this.#draws.size
     )

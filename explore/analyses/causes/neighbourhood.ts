@@ -1,6 +1,6 @@
 /** Random runs in the setting of a counterexample, and the recheck of a changed model with them. */
 import type { Run } from '../../../kernel/index.js'
-import { allowanceOfRuns, WorkMeter } from '../../../kernel/internal.js'
+import { allowanceOfRuns, WorkMeter } from '../../../kernel/run/extra-work/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { Judge } from '../../judging/judge.js'
 import type { Scheduler } from '../../walks/schedulers/index.js'

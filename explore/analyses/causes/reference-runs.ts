@@ -9,7 +9,7 @@ import {
   type System,
   toJson,
 } from '../../../kernel/index.js'
-import { allowanceOfRuns, WorkMeter } from '../../../kernel/internal.js'
+import { allowanceOfRuns, WorkMeter } from '../../../kernel/run/extra-work/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { Trace } from '../../../traces/index.js'
 import { Judge } from '../../judging/judge.js'

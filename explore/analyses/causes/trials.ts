@@ -1,6 +1,6 @@
 /** Tries changes of one expression on a counterexample, and rechecks the most promising of those that make it pass. */
 import { type Run, systemKind } from '../../../kernel/index.js'
-import { WorkMeter } from '../../../kernel/internal.js'
+import { WorkMeter } from '../../../kernel/run/extra-work/index.js'
 import { recordSteps } from '../../../traces/index.js'
 import { searchAll } from '../../counterexamples/prove.js'
 import { Judge } from '../../judging/judge.js'

@@ -7,7 +7,7 @@
 
 import { isPersistence } from '../../../kernel/base/property-kinds/index.js'
 import type { ChosenEvent, Run, State } from '../../../kernel/index.js'
-import { allowanceOfSteps, WorkMeter } from '../../../kernel/internal.js'
+import { allowanceOfSteps, WorkMeter } from '../../../kernel/run/extra-work/index.js'
 import { wideAlternatives } from '../../../kernel/system/draws/index.js'
 import { isTimeEvent } from '../../state-space/continuation.js'
 import type { LassoRun } from '../graph/concretise.js'

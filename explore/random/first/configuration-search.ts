@@ -8,7 +8,7 @@
 import { stepsOfWideWork } from '../../../kernel/base/index.js'
 import { isQuiescenceProperty } from '../../../kernel/base/property-kinds/index.js'
 import { type AnyProtocol, type State, System, type SystemOptions } from '../../../kernel/index.js'
-import { WorkMeter, workOfBacklog } from '../../../kernel/internal.js'
+import { WorkMeter, workOfBacklog } from '../../../kernel/run/extra-work/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { Judge } from '../../judging/judge.js'
 import { provedStalls } from '../../liveness/progress/index.js'

@@ -1,7 +1,7 @@
 /** Merges the results of batches. Pure: the totals do not depend on which worker ran which batch. */
 
 import { Diagnostics } from '../../../kernel/guards/index.js'
-import { addExtraWork, NO_EXTRA_WORK } from '../../../kernel/internal.js'
+import { addExtraWork, NO_EXTRA_WORK } from '../../../kernel/run/extra-work/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import { type Activity, mergeActivities } from '../../judging/coverage/activity.js'
 import { Coverage } from '../../judging/coverage/coverage.js'

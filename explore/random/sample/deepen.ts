@@ -6,7 +6,7 @@
  * It is not enough that some runs are judged. Those that a fault ended early say nothing about the end of the workload.
  */
 import { catchModelError, ModelError, type Run } from '../../../kernel/index.js'
-import { allowanceOfRuns, WorkMeter } from '../../../kernel/internal.js'
+import { allowanceOfRuns, WorkMeter } from '../../../kernel/run/extra-work/index.js'
 import type { AnyProperty } from '../../../properties/index.js'
 import type { Sampler } from './sampler.js'
 

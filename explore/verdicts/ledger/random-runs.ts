@@ -3,7 +3,7 @@
  * thread, such as the check of a generated scenario or of a remedy. `check` itself spreads its runs over workers, in
  * `runner/check/phases/runs.ts`.
  */
-import { allowanceOfRuns, totalOf } from '../../../kernel/internal.js'
+import { allowanceOfRuns, totalOf } from '../../../kernel/run/extra-work/index.js'
 import type { PropertyFindings } from '../../random/sample/conclude.js'
 import type { BatchRequest, Sampler } from '../../random/sample/sampler.js'
 import type { LedgerPhase, PhaseContext } from './driver.js'

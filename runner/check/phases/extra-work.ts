@@ -7,7 +7,7 @@
  * It follows the random runs, which end by themselves once their allowance is spent. It precedes all searches, including that for
  * cycles, which would otherwise make the remaining runs itself.
  */
-import { type ExtraWork, totalOf } from '../../../kernel/internal.js'
+import { type ExtraWork, totalOf } from '../../../kernel/run/extra-work/index.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
 import { FIRST_ROUND, ROUND_GROWTH, type Round } from '../rounds.js'
 import { withAffordableWork } from '../run-work.js'

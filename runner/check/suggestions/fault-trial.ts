@@ -2,7 +2,7 @@
 
 import { DEPTH_DEFAULT } from '../../../explore/index.js'
 import { isShipped, ModelError } from '../../../kernel/index.js'
-import { allowanceOfRuns } from '../../../kernel/internal.js'
+import { allowanceOfRuns } from '../../../kernel/run/extra-work/index.js'
 import type { BudgetName } from '../../../kernel/system/index.js'
 import type { FaultBudgets } from '../../loading/fault-budgets.js'
 import type { Target } from '../../loading/targets.js'

@@ -1,5 +1,5 @@
 /** Says that a check did less than its default work because the steps of the model are costly. */
-import type { ExtraWork } from '../../../kernel/internal.js'
+import type { ExtraWork } from '../../../kernel/run/extra-work/index.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import { unprovedPasses } from './searched-text.js'
 

@@ -7,13 +7,13 @@
  * so its count depends only on the steps that it is given, and never on what their system has cached.
  */
 import { type Collection, isCollection, isKeyed, isRecord } from 'immutable'
-import type { Gettable } from '../base/describe.js'
-import { OUTCOMES_PER_STEP, wideWorkOf } from '../base/wide-work.js'
-import type { State } from '../system/layout.js'
-import type { System } from '../system/system.js'
-import { fieldsOf } from '../value/digest.js'
-import { workOfCollection, workOfText } from '../value/size-work.js'
-import type { Run } from './run.js'
+import type { Gettable } from '../../base/describe.js'
+import { OUTCOMES_PER_STEP, wideWorkOf } from '../../base/wide-work.js'
+import type { State } from '../../system/layout.js'
+import type { System } from '../../system/system.js'
+import { fieldsOf } from '../../value/digest.js'
+import { workOfCollection, workOfText } from '../../value/size-work.js'
+import type { Run } from '../run.js'
 
 /** Extra work by its cause. Plain data, so it can cross threads. */
 export interface ExtraWork {
