@@ -3,7 +3,7 @@
 #   tools/frameworks.sh [FOLDER]    (default: real-code/test/simulation/frameworks)
 set -euo pipefail
 
-source=$(cd "$(dirname "$0")/../${1:-test/simulation/frameworks}" && pwd)
+source=$(cd "$(dirname "$0")/../${1:-real-code/test/simulation/frameworks}" && pwd)
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/faultline/$(basename "$source")-$(cksum <"$source/package-lock.json" | cut -d' ' -f1)
 
 if [ ! -d "$cache" ]; then

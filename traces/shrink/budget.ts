@@ -2,8 +2,8 @@
  * Bounds the work spent on one counterexample. A unit of work is one step of a candidate, or one state of a search. No
  * count depends on time or on a cache, so every worker cuts shrinking at the same candidate.
  */
-import { wideWorkOf } from '../../kernel/base/index.js'
 import type { Run, System } from '../../kernel/index.js'
+import { ORDINARY_TRIES_MAX, OUTCOMES_PER_STEP, WorkMeter } from '../../kernel/run/extra-work/index.js'
 
 /**
  * The kinds of pass, the most productive first:
@@ -27,11 +27,44 @@ export const SHRINK_SHARES: ShrinkShares = {
 
 /** A handler takes about as long to build one outcome as a candidate takes for this many memoised steps. */
 export const WORK_PER_OUTCOME = 5
+/** A new draw of a machine's action is a guarded call. */
+const WORK_PER_DRAW = 80 * WORK_PER_OUTCOME
+/** This is less than a unit of extra work takes, since a short counterexample is worth more than the same time in runs. */
+const WORK_PER_EXTRA = 20
+
+/** The work of the distinct steps of all candidates in one system, beyond one unit for each step. */
+class StepPrices {
+  readonly #meter: WorkMeter
+  /** By their reactions. */
+  readonly #draws = new Set<number>()
+  /** The states of a machine with many actions. Replacing a step that is disabled in one of them calls all the others, at a unit each. */
+  readonly #triedStates = new Set<number>()
+  readonly #extraActions: number
+
+  constructor(private readonly system: System) {
+    this.#meter = new WorkMeter(system)
+    this.#extraActions = system.native === undefined ? 0 : system.inFlight(system.initial).length - ORDINARY_TRIES_MAX
+  }
+
+  get total(): number {
+    const { total, work } = this.#meter
+    const extra = total - work.outcomes + this.#extraActions * this.#triedStates.size
+    return (
+      WORK_PER_EXTRA * extra + WORK_PER_OUTCOME * OUTCOMES_PER_STEP * work.outcomes + WORK_PER_DRAW * this.#draws.size
+    )
+  }
+
+  add(candidate: Run): void {
+    const { native } = this.system
+    this.#meter.addRun(candidate)
+    if (native !== undefined) for (const id of candidate.reactions) if (native.costOf(~id)) this.#draws.add(id)
+    if (this.#extraActions > 0) for (const [local] of candidate.states) this.#triedStates.add(local!)
+  }
+}
 
 export class ShrinkBudget {
   readonly spent: Record<ShrinkPass, number> = { removal: 0, search: 0, simplification: 0, replacement: 0 }
-  /** The reactions of wide steps that have been paid for. */
-  readonly #paid = new WeakMap<System, Set<number>>()
+  readonly #prices = new WeakMap<System, StepPrices>()
   /** The choices of the runs that no replacement improves. */
   readonly #irreplaceable = new WeakMap<System, Set<string>>()
 
@@ -54,17 +87,12 @@ export class ShrinkBudget {
     this.spent[pass] += work
   }
 
-  /** A wide step that no earlier candidate took may have needed a call of its handler, so it counts with all its outcomes. */
-  spendOn(pass: ShrinkPass, { system, reactions, length }: Run): void {
-    this.spend(pass, length)
-    for (const id of reactions) {
-      const outcomes =
-        id < 0 ? 0 : (system.native?.costOf(~id)?.work ?? wideWorkOf(system.reactions.reaction(id).alternatives))
-      if (outcomes === 0) continue
-      const paid = this.#paid.getOrInsertComputed(system, () => new Set())
-      if (!paid.has(id)) this.spend(pass, outcomes * WORK_PER_OUTCOME)
-      paid.add(id)
-    }
+  /** A step that no earlier candidate took may have needed a call of its handler, so it counts with its extra work. */
+  spendOn(pass: ShrinkPass, candidate: Run): void {
+    const prices = this.#prices.getOrInsertComputed(candidate.system, (system) => new StepPrices(system))
+    const before = prices.total
+    prices.add(candidate)
+    this.spend(pass, candidate.length + prices.total - before)
   }
 
   /** A run is shrunk again after each search, mostly unchanged, and its replacements are not worth paying for twice. */
