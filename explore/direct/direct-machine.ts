@@ -5,7 +5,6 @@
  */
 import { NARROW_OUTCOMES_MAX, TooManyOutcomes, wideWorkOf, workOfDraw } from '../../kernel/base/index.js'
 import { isLiveness, isStepProperty } from '../../kernel/base/property-kinds/index.js'
-import { ORDINARY_TRIES_MAX, ValueMeter, workOfCalls } from '../../kernel/run/extra-work/index.js'
 import type { MachineState, MachineSystem } from '../../kernel/machine/index.js'
 import {
   type DrawnOutcome,
@@ -14,6 +13,7 @@ import {
   storedChoiceOf,
   valuePicker,
 } from '../../kernel/machine-adapter/internal.js'
+import { ORDINARY_TRIES_MAX, ValueMeter, workOfCalls } from '../../kernel/run/extra-work/index.js'
 import type { AnyProperty } from '../../properties/index.js'
 import { instancesOf, ofMachine } from '../../properties/internal.js'
 import { machineStepJudge } from '../judging/steps/index.js'
