@@ -31,7 +31,11 @@ interface MadeRuns {
  * Lowers the runs and the guided steps that no flag gave to what their allowances pay for, at the rate of the runs that have been made.
  * Returns the same plan if they pay for all. A guided search cannot use a meter of its own, since it may replace its system at any time.
  */
-export function withAffordableWork<Plan extends SamplingPlan>(plan: Plan, made: MadeRuns): Plan {
+export function withAffordableWork<Plan extends SamplingPlan>(
+  plan: Plan,
+  made: MadeRuns,
+  callsPerGuidedStep = 1,
+): Plan {
   const { guided } = plan
   const work = totalOf(made.extraWork)
   if (work === 0) return plan
@@ -40,7 +44,7 @@ export function withAffordableWork<Plan extends SamplingPlan>(plan: Plan, made: 
     Math.max(made.runs, Math.floor((runAllowanceOf(plan, plan.runs) * made.runs) / work)),
   )
   // Guided search counts the outcomes of wide calls among its steps.
-  const perStep = (work - made.extraWork.outcomes) / made.steps
+  const perStep = (callsPerGuidedStep * (work - made.extraWork.outcomes)) / made.steps
   const part = guided?.isRequested === false ? allowanceOfSteps(guided.steps) / (perStep * guided.steps) : 1
   if (part >= 1 || guided?.steps === 0) return runs === plan.runs ? plan : { ...plan, runs }
   // A search finishes the rollout that it has begun, so it gets no steps unless they pay for the longest one.

@@ -4,7 +4,7 @@ import { describe, expect, test, vi } from 'vitest'
 import type { AnyProtocol } from '../../../kernel/index.js'
 import { type ExtraWork, NO_EXTRA_WORK } from '../../../kernel/run/extra-work/index.js'
 import { finallyHolds } from '../../../properties/index.js'
-import { loggingMachine, loggingWriter, waitingMachine, wideMachine, writerOf } from '../../../test/costly-models.js'
+import { loggingMachine, loggingWriter, waitingMachine, wideMachine, writerOf } from '../../../test/protocols/costly.js'
 import { deepen } from './deepen.js'
 import { Sampler } from './sampler.js'
 

@@ -7,6 +7,7 @@
  * It follows the random runs, which end by themselves once their allowance is spent. It precedes all searches, including that for
  * cycles, which would otherwise make the remaining runs itself.
  */
+import { modelKind } from '../../../kernel/index.js'
 import { type ExtraWork, totalOf } from '../../../kernel/run/extra-work/index.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
 import { FIRST_ROUND, ROUND_GROWTH, type Round } from '../rounds.js'
@@ -19,7 +20,7 @@ export const fitRoundToWork: CheckPhase = {
   isMandatory: true,
   run(state) {
     const { round, runs } = state
-    const affordable = withAffordableWork(round, runs)
+    const affordable = withAffordableWork(round, runs, modelKind(state.target.protocol).callsPerGuidedStep)
     if (affordable === round) return
     const isGrowing = runs.lateWork > GROWING_LATE_SHARE * totalOf(runs.extraWork)
     state.round = isGrowing && !round.hasGivenStates ? withoutLargestSearches(affordable, state) : affordable

@@ -1,8 +1,8 @@
 /** Small models whose steps are costly in one way each, and which are ordinary at small sizes. */
 import { List, Range, Record } from 'immutable'
-import { type AnyProtocol, vocabulary } from '../kernel/index.js'
-import { anyValue, choose, range, variables } from '../kernel/machine/index.js'
-import { protocolOf } from '../kernel/machine-adapter/internal.js'
+import { type AnyProtocol, vocabulary } from '../../kernel/index.js'
+import { anyValue, choose, range, variables } from '../../kernel/machine/index.js'
+import { protocolOf } from '../../kernel/machine-adapter/internal.js'
 
 const words = vocabulary<{ role: 'writer'; message: { type: 'note'; body: unknown }; timer: 'again' }>()
 const { role, next, send, setTimer, protocol } = words
