@@ -1,7 +1,7 @@
 /** A check of a model with costly steps does less work, and says so. A flag still gets the work that it asks for. */
 import { expect, test } from 'vitest'
 import type { AnyProtocol } from '../../../kernel/index.js'
-import { always } from '../../../properties/index.js'
+import { always } from '../../../properties/kinds/index.js'
 import { suite } from '../../../properties/kinds/suite.js'
 import { checkInProcess } from '../../../test/api/check-in-process.js'
 import { loggingWriter, type WriterView, writerOf } from '../../../test/protocols/costly.js'
