@@ -87,3 +87,5 @@ export async function storeUnshrunkRuns(
   const wire = wireTarget(target, faults, scheduler)
   await recordWitnesses(runner, target, { target: wire, facts, seed, depth: deepened ?? planned, areTracesSaved: true })
 }
+
+export const failsAgain = (reruns: readonly Rerun[] = []): boolean => reruns.some(({ status }) => status === 'fails')
