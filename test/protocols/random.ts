@@ -2,7 +2,6 @@
 import * as fc from 'fast-check'
 import { Record } from 'immutable'
 import { type AnyProtocol, type OpId, vocabulary } from '../../kernel/index.js'
-import { erased } from './minimal.js'
 
 interface Random {
   role: 'left' | 'right'
@@ -72,21 +71,19 @@ export const randomProtocols: fc.Arbitrary<AnyProtocol> = fc
   })
   .map(({ left, right, lefts, order, faults, bounds, reliable, clients }) => {
     const names = [...(lefts === 1 ? ['left'] : ['left1', 'left2']), 'right']
-    return erased(
-      protocol({
-        name: 'random',
-        roles: { left: roleOf(left, names, false), right: roleOf(right, names, reliable) },
-        cluster: () => ({ left: lefts, right: 1 }),
-        configs: { only: {} },
-        workload: () =>
-          Array.from({ length: clients }, (_, c) =>
-            c === 0 ? [{ f: 'go', value: 7 }, { f: 'go' }] : [{ f: 'go', at: 'right' }],
-          ),
-        network: { order },
-        faults,
-        bounds,
-      }),
-    )
+    return protocol({
+      name: 'random',
+      roles: { left: roleOf(left, names, false), right: roleOf(right, names, reliable) },
+      cluster: () => ({ left: lefts, right: 1 }),
+      configs: { only: {} },
+      workload: () =>
+        Array.from({ length: clients }, (_, c) =>
+          c === 0 ? [{ f: 'go', value: 7 }, { f: 'go' }] : [{ f: 'go', at: 'right' }],
+        ),
+      network: { order },
+      faults,
+      bounds,
+    }) as object as AnyProtocol
   })
 
 function roleOf(table: Behaviour, names: readonly string[], reliable: boolean) {

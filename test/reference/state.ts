@@ -52,20 +52,26 @@ export function written(value: unknown): string {
   })
 }
 
-const texts = new WeakMap<object, string>()
-
-/** Like `written`, for the messages that many states share. */
-export function writtenOnce(value: object): string {
-  if (!texts.has(value)) texts.set(value, written(value))
-  return texts.get(value)!
+/** Successive states share most of their parts, which never change, so each part is serialised once. */
+function once<Part extends object>(serialise: (part: Part) => string): (part: Part) => string {
+  const texts = new WeakMap<Part, string>()
+  return (part) => texts.getOrInsertComputed(part, serialise)
 }
+
+/** Like `written`, for the values that many states share. */
+export const writtenOnce = once<object>(written)
+
+/** Converts a Record field by field, because Immutable's `toJSON` would leave sets in insertion order. */
+const recordText = once((record: object) => written((record as { toObject(): object }).toObject()))
+
+const historyText = once((history: readonly ReferenceEvent[]) => written(precedence(history)))
 
 /** Returns a canonical key for a state. The order of messages in flight counts only on FIFO links. */
 export function canonical(s: ReferenceState, fifo: boolean): string {
   const nodes = Object.entries(s.nodes).map(([id, { state, disk, timers, up, marks }]) => [
     id,
-    plain(state),
-    disk && plain(disk),
+    recordText(state as object),
+    disk && recordText(disk),
     [...timers].sort(),
     up,
     marks.toSorted().join(),
@@ -79,11 +85,8 @@ export function canonical(s: ReferenceState, fifo: boolean): string {
   const budgets = Object.entries(s.budgets)
     .filter(([, left]) => left > 0 && left !== Infinity)
     .sort()
-  return written([nodes, flight, s.clients, precedence(s.history), s.groups, s.time, budgets])
+  return JSON.stringify([nodes, flight, writtenOnce(s.clients), historyText(s.history), s.groups, s.time, budgets])
 }
-
-/** Converts a Record field by field, because Immutable's `toJSON` would leave sets in insertion order. */
-const plain = (state: unknown): unknown => (state as { toObject(): object }).toObject()
 
 /**
  * Returns a history's operations and their real-time precedence. An operation that ended with `info` precedes nothing,

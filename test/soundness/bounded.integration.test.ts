@@ -11,8 +11,9 @@ import { Ledger } from '../../explore/verdicts/ledger/index.js'
 import { suite } from '../../properties/kinds/suite.js'
 import { replayTrace, systemOf } from '../../traces/index.js'
 import { tries } from '../harness/thorough.js'
+import { deriveProperties } from './derived-properties.js'
 import { mutate, mutations } from './mutations.js'
-import { deriveProperties, searchNaively } from './oracle.js'
+import { searchNaively } from './oracle.js'
 import { buildGenerated, generatedShapes } from './protocols.js'
 
 const CASES = Number(process.env.SOUNDNESS_CASES ?? tries(60, 1_500))
@@ -36,7 +37,7 @@ test('the automatic choice and the restrictions agree with the naive search', { 
       const protocol = changes.reduce(mutate, buildGenerated(shape))
       const naive = searchNaively(protocol, NAIVE_STATES)
       if (!naive.isComplete) return
-      const expected = deriveProperties(naive, projection, 2)
+      const expected = deriveProperties(naive.levels, projection, 2)
       const properties = expected.map(({ property }) => property)
 
       const unbounded = new AutomaticSearch(protocol, properties, { states: 3, hasBudget: false, untilDecided: true })

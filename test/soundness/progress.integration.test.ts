@@ -7,13 +7,11 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { check, exhaust, replay } from '../../api/index.js'
 import type { PropertyVerdict } from '../../explore/index.js'
-import type { AnyView } from '../../kernel/index.js'
-import { eventually } from '../../properties/kinds/liveness.js'
-import { finallyHolds } from '../../properties/kinds/property.js'
 import { suite } from '../../properties/kinds/suite.js'
 import { tries } from '../harness/thorough.js'
 import type { ReferenceState } from '../reference/state.js'
-import { buildExchange, exchangeShapes, isGood, ProgressOracle } from './exchanges.js'
+import { buildExchange, exchangeShapes, progressProperties } from './exchanges.js'
+import { ProgressOracle } from './progress-oracle.js'
 
 const CASES = Number(process.env.SOUNDNESS_CASES ?? tries(120, 1_500))
 const SEED = Number(process.env.SOUNDNESS_SEED ?? 1)
@@ -56,8 +54,7 @@ test('progress is judged as by the oracle, and `check` never contradicts `exhaus
       const protocol = buildExchange(shape)
       const oracle = new ProgressOracle(shape, protocol, STATES_MAX)
       if (oracle.states === undefined) return
-      const holds = (view: AnyView): boolean => isGood(shape, view.nodes.peer!)
-      for (const property of [finallyHolds('good', holds), eventually('good', holds)]) {
+      for (const property of progressProperties(shape)) {
         const subject = suite(protocol as never, [property] as never, DECLARED_SCOPE)
         const isFinally = property.kind === 'finally'
         const allowed = isFinally ? allowedForFinally(oracle, oracle.states) : allowedForEventually(oracle)

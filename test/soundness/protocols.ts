@@ -1,11 +1,10 @@
-/** Small protocols whose `obsolete` and `symmetric` declarations are true: generated ones, and shipped ones. */
+/**
+ * Generated protocols whose `obsolete` and `symmetric` declarations are true. Every search scans the source of its protocol
+ * and all that it imports, so this file imports no shipped model.
+ */
 import * as fc from 'fast-check'
 import { Record } from 'immutable'
 import { type AnyProtocol, type Context, type NodeId, vocabulary } from '../../kernel/index.js'
-import { quorumStore } from '../../models/quorum-store/index.js'
-import { raft } from '../../models/raft/index.js'
-import { twoPhaseCommit } from '../../models/two-phase-commit/index.js'
-import { erased } from '../protocols/minimal.js'
 
 interface Rounds {
   role: 'peer'
@@ -29,7 +28,7 @@ type Reaction = typeof reaction extends fc.Arbitrary<infer R> ? R : never
 /** One reaction for each value of the state. */
 const table = fc.tuple(reaction, reaction, reaction)
 
-const faults = fc.constantFrom(
+export const faults = fc.constantFrom(
   {},
   {},
   {},
@@ -87,40 +86,14 @@ export function buildGenerated({
       ? { go: (state, _, context) => choose({ a: react(state, go[0], context), b: react(state, go[1], context) }) }
       : {},
   })
-  return erased(
-    protocol({
-      name: 'rounds',
-      roles: { peer },
-      cluster: () => ({ peer: peers }),
-      configs: { only: {} },
-      workload: () => (go ? [[{ f: 'go' }]] : []),
-      network: { order },
-      faults,
-      bounds: { timeout },
-    }),
-  )
-}
-
-const SHIPPED = {
-  raft: [erased(raft), { servers: 2, noOp: false, heartbeats: false, refusals: false, clients: [] }],
-  commit: [erased(twoPhaseCommit), { participants: 2 }],
-  quorum: [
-    erased(quorumStore),
-    { replicas: 2, readQuorum: 1, writeQuorum: 1, clients: [[{ f: 'write', key: 'x', value: 1 }]] },
-  ],
-} as const
-
-export const shippedShapes = fc.record({
-  name: fc.constantFrom('raft', 'commit', 'quorum'),
-  timeout: fc.integer({ min: 1, max: 2 }),
-  faults,
-})
-type ShippedShape = typeof shippedShapes extends fc.Arbitrary<infer S> ? S : never
-
-/** A shipped protocol in one small configuration. */
-export function buildShipped({ name, timeout, faults }: ShippedShape): AnyProtocol {
-  const [base, fields] = SHIPPED[name]
-  const configs = { only: { ...Object.values(base.definition.configs)[0], ...fields } }
-  // Without `simpler`, `check` stays in the configuration that the oracle explored.
-  return { ...base, definition: { ...base.definition, configs, faults, bounds: { timeout }, simpler: {} } }
+  return protocol({
+    name: 'rounds',
+    roles: { peer },
+    cluster: () => ({ peer: peers }),
+    configs: { only: {} },
+    workload: () => (go ? [[{ f: 'go' }]] : []),
+    network: { order },
+    faults,
+    bounds: { timeout },
+  }) as object as AnyProtocol
 }

@@ -12,9 +12,11 @@ import { type AnyProtocol, ModelError } from '../../kernel/index.js'
 import { suite } from '../../properties/kinds/suite.js'
 import { tries } from '../harness/thorough.js'
 import { expectSameAsExplicit } from '../searches/symbolic.js'
+import { deriveProperties, type OracleProperty } from './derived-properties.js'
 import { mutate, mutations } from './mutations.js'
-import { deriveProperties, type NaiveResult, type OracleProperty, searchNaively } from './oracle.js'
-import { buildGenerated, buildShipped, generatedShapes, shippedShapes } from './protocols.js'
+import { type NaiveResult, searchNaively } from './oracle.js'
+import { buildGenerated, generatedShapes } from './protocols.js'
+import { buildShipped, shippedShapes } from './shipped-protocols.js'
 
 const CASES = Number(process.env.SOUNDNESS_CASES ?? tries(100, 2_000))
 const SEED = Number(process.env.SOUNDNESS_SEED ?? 1)
@@ -124,7 +126,7 @@ test('every search agrees with the naive one', { timeout: 300_000 + CASES * 2_00
     fc.property(cases, async ({ shape, changes, projection, order }) => {
       const protocol = changes.reduce(mutate, 'name' in shape ? buildShipped(shape) : buildGenerated(shape))
       const naive = searchNaively(protocol, NAIVE_STATES)
-      const subject = { protocol, naive, expected: deriveProperties(naive, projection, FORBIDDEN_STATES) }
+      const subject = { protocol, naive, expected: deriveProperties(naive.levels, projection, FORBIDDEN_STATES) }
       for (const reductions of REDUCTIONS)
         for (const status of compareSearch(subject, reductions, order)) statuses.add(status)
       for (const obsolete of [false, true])
