@@ -4,6 +4,7 @@ import { beforeAll, describe, expect, it } from 'vitest'
 import { catalogue, type PlantedBug, type Suite } from '../../properties/index.js'
 import { splitCases } from '../../test/harness/long-cases.js'
 import { isThorough, tries } from '../../test/harness/thorough.js'
+import { runAndRelease } from '../../test/searches/release.js'
 import { expectSameMessages } from '../../test/traces/same-messages.js'
 import { formatTrace, parseTrace, replayTrace, systemOf, type Trace } from '../../traces/index.js'
 import { failingWithout } from '../../traces/shrink/index.js'
@@ -53,7 +54,7 @@ function expectCausedByBug(suite: Suite, bug: PlantedBug, trace: Trace): void {
   const { config, budgets, workload } = systemOf(trace, suite.protocol).cluster
   const system = { config, faults: budgets, ...(workload === null ? {} : { workload }) }
   const search = searchOf(suite.protocol, [propertyOf(suite, bug)], { system, limits: { depth: trace.steps.length } })
-  const { end, findings } = search.run()
+  const { end, findings } = runAndRelease(search)
   expect(end).toMatch(/^(complete|depth)$/)
   expect(findings[0]!.length).toBeUndefined()
 }

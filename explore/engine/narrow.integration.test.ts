@@ -7,7 +7,7 @@ import { expect, test } from 'vitest'
 import { each, oneOf, range, variables } from '../../kernel/machine/index.js'
 import { always, machineSuite } from '../../properties/index.js'
 import { createSearchWorkers } from '../../runner/search/threads.js'
-import { exhaustMachine } from '../../test/searches/machines.js'
+import { inspectMachine } from '../../test/searches/machines.js'
 import { TRAIT } from './engine.js'
 
 const CELLS = range(0, 6)
@@ -99,7 +99,7 @@ test.each([1, 2, 3])('generated machine %i has the states, parents and violation
   for (const threads of [1, 3]) {
     const workers = createSearchWorkers(threads)
     const searchWorkers = workers && { ...workers, from: 0, isForced: true }
-    const { search, set, report } = exhaustMachine(suiteOf(actions, forbidden), { searchWorkers })
+    const { search, set, report } = inspectMachine(suiteOf(actions, forbidden), { searchWorkers })
     expect(search.model.rows.traits).toBe(TRAIT.narrow)
     expect([report.distinct, report.generated]).toEqual([states.length, generated])
     expect(states.findIndex((_, i) => set.parentOf(i) !== parents[i])).toBe(-1)

@@ -7,6 +7,7 @@ import { always, type MachineSuite, machineSpecs, machineSuite, sometimes } from
 import { suiteOf } from '../../properties/kinds/machine-protocol.js'
 import { randomRun } from '../../test/protocols/runs.js'
 import { exhaustMachine } from '../../test/searches/machines.js'
+import { runAndRelease } from '../../test/searches/release.js'
 import { machineTraceOf, replayMachine } from '../../traces/machine/index.js'
 import { localJson, replayExactly, System } from '../index.js'
 import { ANY, anyValue, MachineSystem, oneOf, range, subsetOf, variables } from '../machine/index.js'
@@ -15,7 +16,7 @@ import { ANY, anyValue, MachineSystem, oneOf, range, subsetOf, variables } from 
 function statesOf(given: MachineSuite): number {
   const suite = suiteOf(given)
   const properties = suite.properties.filter(({ kind }) => kind === 'always' || kind === 'sometimes')
-  const { end, distinct } = protocolChecker(suite.protocol, properties, { limits: { states: 20_000 } }).run()
+  const { end, distinct } = runAndRelease(protocolChecker(suite.protocol, properties, { limits: { states: 20_000 } }))
   expect(end).toBe('complete')
   let initial = 0
   new MachineSystem(given.machine).initial(() => void initial++)
@@ -28,7 +29,7 @@ test.each(
     .filter(({ properties }) => properties.every(({ refuted }) => refuted === undefined))
     .map((suite) => [suite.machine.name, suite] as const),
 )('%s has as many states as a protocol', (_, suite) => {
-  expect(statesOf(suite)).toBe(exhaustMachine(suite).set.size)
+  expect(statesOf(suite)).toBe(exhaustMachine(suite).report.distinct)
 })
 
 test('a violation in one of several initial states is reported at the start', () => {

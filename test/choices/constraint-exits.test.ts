@@ -30,15 +30,15 @@ describe.each([
   const violated = upToThree(COUNT, limitedTo(4))
 
   test('is violated one step beyond the constraint, in a search that counts no further state', () => {
-    const { set, properties } = exhaustMachine(violated)
+    const { report, properties } = exhaustMachine(violated)
     expect(properties[0]!.counterexample!.map(({ state }) => state.x)).toEqual([0, 1, 2, 3, 4])
-    expect(set.size).toBe(8)
+    expect(report.distinct).toBe(8)
   })
 
   test('holds if only the second state beyond would violate it', () => {
     const suite = upToThree(COUNT, limitedTo(5))
-    const { set, properties } = exhaustMachine(suite)
-    expect([set.size, properties[0]!.verdict, isFoundByRuns(suite)]).toEqual([8, 'valid', false])
+    const { report, properties } = exhaustMachine(suite)
+    expect([report.distinct, properties[0]!.verdict, isFoundByRuns(suite)]).toEqual([8, 'valid', false])
   })
 
   test.each([0, 1_000])('gets a shrunk run that ends beyond it, and replays, with a search of %i states', (states) => {

@@ -46,7 +46,7 @@ describe('choose', () => {
       actions: () => ({ Vote: () => ({ votes: (key) => choose(key, [1, 2]) }) }),
     })
     const suite = machineSuite(voting, [])
-    expect(exhaustMachine(suite).set.size).toBe(5)
+    expect(exhaustMachine(suite).report.distinct).toBe(5)
     const sampler = samplerOf(suite)
     expect(new Set(sampler.runAt(1, 0, 40).states.map(([local]) => local)).size).toBe(5)
   })

@@ -6,6 +6,7 @@ import { resolveWarnings } from '../../kernel/guards/index.js'
 import { anyValue, range, variables } from '../../kernel/machine/index.js'
 import { always, machineSuite } from '../../properties/index.js'
 import { suiteOf } from '../../properties/internal.js'
+import { runAndRelease } from '../searches/release.js'
 
 const SPREAD = { encoding: { votes: { kind: 'set', words: 1, width: 1, scans: true } }, reviewAfter: Infinity } as const
 
@@ -22,7 +23,7 @@ function searchVotes<Vote>(all: readonly Vote[], holds: (votes: Set<Vote>) => bo
     }),
   })
   const { protocol, properties } = suiteOf(machineSuite(voting, [always('holds', ({ votes }) => holds(votes))]))
-  return searchOf(protocol, properties, { storage: SPREAD }).run()
+  return runAndRelease(searchOf(protocol, properties, { storage: SPREAD }))
 }
 
 test('a predicate that counts its calls sees only the actual members', () => {
@@ -85,7 +86,7 @@ function searchSubsets(isFull: (numbers: Set<number>) => boolean) {
     }),
   })
   const { protocol, properties } = suiteOf(machineSuite(subsets, [always('small', ({ numbers }) => numbers.size < 14)]))
-  const { distinct, handlerCalls, diagnostics } = searchOf(protocol, properties).run()
+  const { distinct, handlerCalls, diagnostics } = runAndRelease(searchOf(protocol, properties))
   return { distinct, handlerCalls, notes: resolveWarnings([diagnostics]).filter(({ code }) => code === 'slow-search') }
 }
 

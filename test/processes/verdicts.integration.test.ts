@@ -162,7 +162,9 @@ test('a trace shows data, and a move only if nothing else changes', async () => 
 
 test('symmetry over the ids merges states, also inside a block', () => {
   const suite = machineSuite(lock, [always('exclusive', ({ at }) => THREADS.some((id) => at.get(id) !== 'Critical'))])
-  expect([false, true].map((symmetry) => exhaustMachine(suite, { reductions: { symmetry } }).set.size)).toEqual([12, 7])
+  expect([false, true].map((symmetry) => exhaustMachine(suite, { reductions: { symmetry } }).report.distinct)).toEqual([
+    12, 7,
+  ])
 })
 
 test('a constraint can bound a local', () => {
@@ -174,7 +176,7 @@ test('a constraint can bound a local', () => {
       ({ i }) =>
         i.get('p') < 5,
   })
-  expect(exhaustMachine(machineSuite(counter, [])).set.size).toBe(5)
+  expect(exhaustMachine(machineSuite(counter, [])).report.distinct).toBe(5)
 })
 
 test('processes can refine processes', () => {

@@ -6,6 +6,7 @@ import { markShipped } from '../../kernel/base/shipped.js'
 import type { AnyProperty, MachineProperty, MachineSuite } from '../../properties/index.js'
 import { machinePropertiesFor } from '../../properties/kinds/machine-suite.js'
 import { type MachineTraceFile, machineTraceOf } from '../../traces/machine/index.js'
+import { releaseAfterTest } from './release.js'
 
 /** A property that is never decided, so that the search runs to completion. */
 const END: MachineProperty<never> = { kind: 'sometimes', name: 'the end', holds: () => false }
@@ -22,7 +23,7 @@ interface Judged extends Pick<ExhaustVerdict, 'name' | 'kind' | 'verdict' | 'rea
   readonly lasso?: { readonly start: number }
 }
 
-export function exhaustMachine(suite: MachineSuite, { config, pulse, ...options }: MachineSearchOptions = {}) {
+function runSearch(suite: MachineSuite, { config, pulse, ...options }: MachineSearchOptions) {
   const { machine } = suite
   const name = typeof config === 'object' ? null : (config ?? Object.keys(machine.definition.configs)[0]!)
   const judged = machinePropertiesFor(suite, name)
@@ -37,4 +38,17 @@ export function exhaustMachine(suite: MachineSuite, { config, pulse, ...options 
     return { ...found, reason: why.join(' '), counterexample, ...(lasso === undefined ? {} : { lasso }) }
   })
   return { search, system: search.model.rows.system, set: search.search.set, report, properties }
+}
+
+export function exhaustMachine(suite: MachineSuite, options: MachineSearchOptions = {}) {
+  const { search, report, properties } = runSearch(suite, options)
+  search.release()
+  return { report, properties }
+}
+
+/** Like `exhaustMachine`, and also returns the search and its states, which are readable until the test ends. */
+export function inspectMachine(suite: MachineSuite, options: MachineSearchOptions = {}) {
+  const result = runSearch(suite, options)
+  releaseAfterTest(result.search)
+  return result
 }

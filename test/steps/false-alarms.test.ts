@@ -6,6 +6,7 @@ import { type ViewOf, vocabulary } from '../../kernel/index.js'
 import { anyValue, each, variables } from '../../kernel/machine/index.js'
 import { everyStep, neverDecreases, refines, writtenOnce } from '../../properties/index.js'
 import { erased } from '../protocols/minimal.js'
+import { releaseAfterTest } from '../searches/release.js'
 import type { Untyped } from './reference.js'
 
 const { role, next, send, protocol } = vocabulary<{
@@ -30,7 +31,7 @@ const adding = protocol({
 type View = ViewOf<typeof adding>
 
 function why(property: Untyped): string {
-  const search = searchOf(erased(adding), [property])
+  const search = releaseAfterTest(searchOf(erased(adding), [property]))
   search.run()
   return search.counterexample(property.name, { modelFile: null }).why.join('\n')
 }

@@ -14,6 +14,7 @@ import { createSearchWorkers } from '../../runner/search/threads.js'
 import { tries } from '../harness/thorough.js'
 import { erased } from '../protocols/minimal.js'
 import { randomProtocols } from '../protocols/random.js'
+import { runAndRelease } from '../searches/release.js'
 import { type Graph, protocolGraph, shortestViolation, type Untyped } from './reference.js'
 
 const STATES_MAX = 2500
@@ -130,7 +131,7 @@ function expectAgreement(
   for (const property of all) {
     const attempt = () =>
       [false, true].map((obsolete) =>
-        searchOf(protocol, [property], { reductions: { symmetry: true, obsolete } }).run(),
+        runAndRelease(searchOf(protocol, [property], { reductions: { symmetry: true, obsolete } })),
       )
     // An asymmetric property is refused wherever symmetry could hide its violation.
     if (property.name === 'one node' && catchModelError(attempt) instanceof ReductionError) continue

@@ -10,6 +10,7 @@ import { factsOfRuns, Ledger } from '../../explore/verdicts/ledger/index.js'
 import { findUnexercised } from '../../explore/verdicts/unexercised/index.js'
 import { everyStep, forEachNodeStep, neverDecreases, refines, writtenOnce } from '../../properties/index.js'
 import { erased } from '../protocols/minimal.js'
+import { releaseAfterTest, runAndRelease } from '../searches/release.js'
 import { counter, counting, type View } from './counter.js'
 import type { Untyped } from './reference.js'
 
@@ -18,7 +19,7 @@ const countOf = ({ nodes }: View): number => nodes.replica[0]!.count
 const counts = refines(counter, (view: View) => ({ n: countOf(view) }))
 
 function search(property: Untyped, config: string) {
-  const searched = searchOf(protocol, [property], { system: { config } })
+  const searched = releaseAfterTest(searchOf(protocol, [property], { system: { config } }))
   const report = searched.run()
   const verdict = exhaustVerdictOf(property, report, 'holds', undefined)
   const trace = verdict.verdict === 'invalid' ? searched.counterexample(property.name, { modelFile: null }) : undefined
@@ -283,11 +284,11 @@ test('a search resumes from each checkpoint with the same findings', () => {
       image: { ...image, tables: image.tables.slice(), states: image.states.slice() },
     })
   }
-  const { findings } = searchOf(protocol, properties, { ...options, checkpoints: { offer } }).run()
+  const { findings } = runAndRelease(searchOf(protocol, properties, { ...options, checkpoints: { offer } }))
   expect(findings.map(({ length }) => length)).toEqual([2, undefined, 3, 2])
   expect(saved.length).toBeGreaterThan(5)
   for (const last of saved)
     expect(
-      searchOf(protocol, properties, { ...options, checkpoints: { last, offer: () => {} } }).run().findings,
+      runAndRelease(searchOf(protocol, properties, { ...options, checkpoints: { last, offer: () => {} } })).findings,
     ).toEqual(findings)
 })

@@ -4,6 +4,7 @@ import { isSafety } from '../../kernel/base/property-kinds/index.js'
 import type { AnyProtocol } from '../../kernel/index.js'
 import { propertiesFor, type Suite } from '../../properties/index.js'
 import { expectationIn } from '../../properties/internal.js'
+import { runAndRelease } from '../searches/release.js'
 
 /** The safety properties of the contract that should hold in the configuration, and that a complete search refutes. */
 export function brokenPromises(suite: Suite, protocol: object, config: string | object): string[] {
@@ -11,6 +12,6 @@ export function brokenPromises(suite: Suite, protocol: object, config: string | 
     (each) => !each.lemma && isSafety(each) && expectationIn(suite, each, config).type === 'holds',
   )
   const options = { system: { config }, untilDecided: true }
-  const { findings } = protocolChecker(protocol as AnyProtocol, promised, options).run()
+  const { findings } = runAndRelease(protocolChecker(protocol as AnyProtocol, promised, options))
   return findings.flatMap(({ property, length }) => (length === undefined ? [] : property))
 }

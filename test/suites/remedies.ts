@@ -3,6 +3,7 @@ import { searchOf } from '../../explore/exhaustive/index.js'
 import { buildCounterexample, DEPTH_DEFAULT, Sampler } from '../../explore/index.js'
 import { type AnyProperty, isLiveness, type Suite } from '../../properties/index.js'
 import type { Trace } from '../../traces/index.js'
+import { releaseAfterTest } from '../searches/release.js'
 
 /** The trace is not shrunk, since a recheck does not depend on that. */
 export function findCounterexample({ protocol }: Suite, config: string | object, property: AnyProperty): Trace {
@@ -18,7 +19,7 @@ export function findCounterexample({ protocol }: Suite, config: string | object,
         run,
       })
   }
-  const search = searchOf(protocol, [property], { system: { config }, limits: { states: 1_000_000 } })
+  const search = releaseAfterTest(searchOf(protocol, [property], { system: { config }, limits: { states: 1_000_000 } }))
   if (search.run().findings[0]!.length === undefined) throw new Error(`no violation of '${property.name}' was found`)
   return search.counterexample(property.name, options)
 }

@@ -5,6 +5,7 @@ import { type AnyProtocol, type Network, vocabulary } from '../../../kernel/inde
 import { wrapAllHandlers } from '../../../kernel/internal.js'
 import { always, catalogue } from '../../../properties/index.js'
 import { erased } from '../../../test/protocols/minimal.js'
+import { runAndRelease } from '../../../test/searches/release.js'
 import { type Checkpoint, searchOf, symbolicSearchOf } from '../../exhaustive/index.js'
 import { Sampler } from '../../index.js'
 import { stepListeners } from '../../judging/coverage/index.js'
@@ -129,7 +130,7 @@ const WORK: { readonly [name: string]: (model: AnyProtocol) => unknown } = {
       open: ['anything'],
       until: [],
     }),
-  'explicit search': (model) => searchOf(model, anything, { reductions }).run(),
+  'explicit search': (model) => runAndRelease(searchOf(model, anything, { reductions })),
   'symbolic search': (model) => symbolicSearchOf(model, anything, { reductions }).run(),
 }
 

@@ -10,6 +10,7 @@ import { exhaustiveExpectation, exhaustiveProperties } from '../../../properties
 import { splitCases } from '../../../test/harness/long-cases.js'
 import { tries } from '../../../test/harness/thorough.js'
 import { SMALL_SEARCH_STATES } from '../../../test/searches/declared.js'
+import { releaseAfterTest } from '../../../test/searches/release.js'
 import { replayTrace } from '../../../traces/index.js'
 import { declaredSearch, recordedCountsOf } from '../declared.js'
 import type { ProtocolChecker, ProtocolSearchOptions } from '../model/protocol-instance.js'
@@ -53,7 +54,7 @@ const isReducible = ({ suite, bug }: Declared): boolean =>
   )
 
 const searched = ({ suite, bug, exhaustive }: Declared, more?: ProtocolSearchOptions) => {
-  const search = declaredSearch(suite, bug, exhaustive, more)
+  const search = releaseAfterTest(declaredSearch(suite, bug, exhaustive, more))
   return { search, report: search.run() }
 }
 

@@ -11,15 +11,19 @@ import { ClusterRowModel } from '../../engine/cluster/model.js'
 import { BreadthFirst, type SearchLimits } from './breadth-first.js'
 
 function explore(protocol: AnyProtocol, options: SystemOptions = {}, limits: SearchLimits = {}) {
-  const search = new BreadthFirst(new ClusterRowModel(new System(protocol, options)), limits)
+  const model = new ClusterRowModel(new System(protocol, options))
+  const search = new BreadthFirst(model, limits)
   search.run()
-  return search
+  const { set, generated, levels, depth, judged, cut } = search
+  const result = { distinct: set.size, generated, levels, depth, judged, cut }
+  model.engine.release()
+  return result
 }
 
-const counts = (search: BreadthFirst) => ({
-  distinct: search.set.size,
-  generated: search.generated,
-  depth: search.levels.length,
+const counts = ({ distinct, generated, levels }: ReturnType<typeof explore>) => ({
+  distinct,
+  generated,
+  depth: levels.length,
 })
 
 const small: [string, AnyProtocol, SystemOptions][] = [
@@ -55,15 +59,15 @@ test('a depth limit checks all states up to that depth, and none beyond', () => 
   const cut = explore(protocol, {}, { depth: 3 })
   expect(cut.levels).toEqual(whole.levels.slice(0, 4))
   expect(cut.cut).toEqual({ by: 'depth' })
-  expect(cut.judged).toBe(cut.set.size)
+  expect(cut.judged).toBe(cut.distinct)
   expect(explore(protocol, {}, { depth: whole.depth + 1 }).cut).toBeUndefined()
 })
 
 test('a state limit checks all states that were found', () => {
   const cut = explore(counters({ crash: 1, restart: 1 }), {}, { states: 50 })
   expect(cut.cut).toEqual({ by: 'states' })
-  expect(cut.set.size).toBeGreaterThanOrEqual(50)
-  expect(cut.judged).toBe(cut.set.size)
+  expect(cut.distinct).toBeGreaterThanOrEqual(50)
+  expect(cut.judged).toBe(cut.distinct)
 })
 
 test('a stop request ends the search, with its reason', () => {

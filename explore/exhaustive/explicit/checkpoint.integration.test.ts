@@ -7,6 +7,7 @@ import { oneIn, splitCases } from '../../../test/harness/long-cases.js'
 import { copyCheckpoint } from '../../../test/searches/checkpoints.js'
 import { resultOf, smallSearches } from '../../../test/searches/declared.js'
 import { exhaustMachine } from '../../../test/searches/machines.js'
+import { releaseAfterTest, runAndRelease } from '../../../test/searches/release.js'
 import { ModelMismatch } from '../../engine/query-log.js'
 import { declaredSearch } from '../declared.js'
 import type { Checkpoint } from './breadth-first.js'
@@ -18,12 +19,12 @@ splitCases(smallSearches, oneIn(40), (cases) => {
     const offer = (take: () => Checkpoint) => {
       if (offers++ % 7 === 3) checkpoints.push(copyCheckpoint(take()))
     }
-    const undisturbed = search({ checkpoints: { offer } })
+    const undisturbed = releaseAfterTest(search({ checkpoints: { offer } }))
     undisturbed.run()
     const expected = resultOf(undisturbed)
     expect(checkpoints.length).toBeGreaterThan(0)
     for (const checkpoint of checkpoints.slice(-3)) {
-      const later = search({ checkpoints: { last: checkpoint, offer: () => {} } })
+      const later = releaseAfterTest(search({ checkpoints: { last: checkpoint, offer: () => {} } }))
       later.run()
       expect(resultOf(later)).toEqual(expected)
       expect(later.report().resumed).toEqual({
@@ -42,7 +43,7 @@ test('a checkpoint of a different model is rejected', () => {
   const offer = (take: () => Checkpoint) => {
     if (offers++ === 20) last = copyCheckpoint(take())
   }
-  declaredSearch(suite, null, exhaustive!, { checkpoints: { offer } }).run()
+  runAndRelease(declaredSearch(suite, null, exhaustive!, { checkpoints: { offer } }))
   const other = declaredSearch(suite, suite.variants[0]!, exhaustive!, { checkpoints: { last, offer } })
   expect(() => other.run()).toThrow(ModelMismatch)
 })

@@ -8,6 +8,7 @@ import { catalogue, machineSpecs, type PlantedBug } from '../../../properties/in
 import { tries } from '../../../test/harness/thorough.js'
 import { counters, erased, pingPong, stream } from '../../../test/protocols/minimal.js'
 import { randomProtocols } from '../../../test/protocols/random.js'
+import { releaseAfterTest } from '../../../test/searches/release.js'
 import { replayTrace } from '../../../traces/index.js'
 import { ClusterRowModel } from '../../engine/cluster/model.js'
 import { MachineRowModel } from '../../engine/machine-rows.js'
@@ -19,12 +20,19 @@ import { BreadthFirst, type SearchLimits } from './breadth-first.js'
 import { exhaustVerdictOf } from './conclude.js'
 import { DepthFirst } from './depth-first.js'
 
+interface Searches {
+  readonly bfs: BreadthFirst
+  readonly deep: DepthFirst
+}
+
 /** Runs both searches on one system, so that equal states have equal vectors. */
-function both(model: () => RowModel, limits: SearchLimits = {}) {
+function withBoth(model: () => RowModel, limits: SearchLimits, compare: (searches: Searches) => void): void {
   const [bfs, deep] = [new BreadthFirst(model(), limits), new DepthFirst(model(), limits)]
   bfs.run()
   deep.run()
-  return { bfs, deep }
+  compare({ bfs, deep })
+  bfs.model.engine.release()
+  deep.model.engine.release()
 }
 
 /** Returns a factory of row models that share one system, and so its ids. */
@@ -35,7 +43,7 @@ function modelOf(protocol: AnyProtocol, options: SystemOptions = {}): () => RowM
 
 const machineOf = (system: MachineSystem) => () => new MachineRowModel(system)
 
-function expectSameStates({ bfs, deep }: ReturnType<typeof both>): void {
+function expectSameStates({ bfs, deep }: Searches): void {
   expect([deep.set.size, deep.judged, deep.cut]).toEqual([bfs.set.size, bfs.judged, bfs.cut])
   const state: number[] = []
   let missing = 0
@@ -54,33 +62,32 @@ const small: [string, AnyProtocol, SystemOptions][] = [
 ]
 
 test.each(small)('%s: the same states, and as many successors', (_, protocol, options) => {
-  const searches = both(modelOf(protocol, options))
-  expectSameStates(searches)
-  const { bfs, deep } = searches
-  expect(deep.generated).toBe(bfs.generated)
-  expect(deep.levels.reduce((sum, states) => sum + states, 0)).toBe(deep.set.size)
-  // A depth-first path is never shorter than the shortest one.
-  expect(deep.depth).toBeGreaterThanOrEqual(bfs.depth)
+  withBoth(modelOf(protocol, options), {}, ({ bfs, deep }) => {
+    expectSameStates({ bfs, deep })
+    expect(deep.generated).toBe(bfs.generated)
+    expect(deep.levels.reduce((sum, states) => sum + states, 0)).toBe(deep.set.size)
+    // A depth-first path is never shorter than the shortest one.
+    expect(deep.depth).toBeGreaterThanOrEqual(bfs.depth)
+  })
 })
 
 test('plain machines have the same states in both orders', () => {
-  for (const { machine } of machineSpecs.filter(({ machine: { name } }) => name !== 'specs/paxos')) {
-    const searches = both(machineOf(new MachineSystem(machine)), { states: 20_000 })
-    if (searches.bfs.cut === undefined) expectSameStates(searches)
-  }
+  for (const { machine } of machineSpecs.filter(({ machine: { name } }) => name !== 'specs/paxos'))
+    withBoth(machineOf(new MachineSystem(machine)), { states: 20_000 }, (searches) => {
+      if (searches.bfs.cut === undefined) expectSameStates(searches)
+    })
 })
 
 test('a depth limit covers the same states, each at its shortest distance', async () => {
-  const agrees = (protocol: AnyProtocol, depth: number) => {
-    const searches = both(modelOf(protocol), { depth, states: 1_000 })
-    const { bfs, deep } = searches
-    if (bfs.set.size >= 1_000) return
-    expectSameStates(searches)
-    expect(deep.levels).toEqual(bfs.levels)
-    const reached = deep.levels.map(() => 0)
-    for (let index = 0; index < deep.set.size; index++) reached[distanceOf(deep.set, index)]!++
-    expect(reached).toEqual(bfs.levels)
-  }
+  const agrees = (protocol: AnyProtocol, depth: number) =>
+    withBoth(modelOf(protocol), { depth, states: 1_000 }, ({ bfs, deep }) => {
+      if (bfs.set.size >= 1_000) return
+      expectSameStates({ bfs, deep })
+      expect(deep.levels).toEqual(bfs.levels)
+      const reached = deep.levels.map(() => 0)
+      for (let index = 0; index < deep.set.size; index++) reached[distanceOf(deep.set, index)]!++
+      expect(reached).toEqual(bfs.levels)
+    })
   await fc.assert(fc.property(randomProtocols, fc.integer({ min: 0, max: 12 }), agrees), {
     numRuns: tries(40, 80),
     seed: 7,
@@ -88,12 +95,12 @@ test('a depth limit covers the same states, each at its shortest distance', asyn
 })
 
 test('random protocols have the same states in both orders', async () => {
-  const agrees = (protocol: AnyProtocol) => {
-    const searches = both(modelOf(protocol), { states: 1_000 })
-    if (searches.bfs.cut !== undefined) return
-    expectSameStates(searches)
-    expect(searches.deep.generated).toBe(searches.bfs.generated)
-  }
+  const agrees = (protocol: AnyProtocol) =>
+    withBoth(modelOf(protocol), { states: 1_000 }, (searches) => {
+      if (searches.bfs.cut !== undefined) return
+      expectSameStates(searches)
+      expect(searches.deep.generated).toBe(searches.bfs.generated)
+    })
   await fc.assert(fc.property(randomProtocols, agrees), { numRuns: tries(30, 60), seed: 5 })
 })
 
@@ -118,7 +125,7 @@ const bugs = catalogue
 
 test.each(bugs)('%s is caught by a valid counterexample that is not labelled shortest', (_, suite, bug: PlantedBug) => {
   const exhaustive = bug.exhaustive[0]!
-  const search = declaredSearch(suite, bug, exhaustive, { order: 'depth-first' })
+  const search = releaseAfterTest(declaredSearch(suite, bug, exhaustive, { order: 'depth-first' }))
   const report = search.run()
   expect(report.end).toBe('violation')
   const property = search.model.properties.find(({ name }) => name === bug.caughtBy)!
@@ -132,7 +139,7 @@ test('a complete search has the same verdicts in both orders', () => {
   for (const name of ['idempotent-sink', 'quorum-store']) {
     const suite = catalogue.find(({ protocol }) => protocol.name === name)!
     const verdicts = (['breadth-first', 'depth-first'] as const).map((order) => {
-      const search = declaredSearch(suite, null, suite.exhaustive[0]!, { order })
+      const search = releaseAfterTest(declaredSearch(suite, null, suite.exhaustive[0]!, { order }))
       const report = search.run()
       return search.model.properties.map((property) => exhaustVerdictOf(property, report, 'holds', undefined).verdict)
     })
@@ -142,10 +149,12 @@ test('a complete search has the same verdicts in both orders', () => {
 
 test('a truncated search does not claim a covered depth', () => {
   const property = catalogue[0]!.properties.find(({ kind }) => kind === 'always')!
-  const search = protocolChecker(erased(twoPhaseCommit), [property], { order: 'depth-first', limits: { states: 500 } })
+  const search = releaseAfterTest(
+    protocolChecker(erased(twoPhaseCommit), [property], { order: 'depth-first', limits: { states: 500 } }),
+  )
   const cut = exhaustVerdictOf(property, search.run(), 'holds', undefined)
   expect(cut).toMatchObject({ verdict: 'valid' })
-  const stopped = protocolChecker(erased(twoPhaseCommit), [property], { order: 'depth-first' })
+  const stopped = releaseAfterTest(protocolChecker(erased(twoPhaseCommit), [property], { order: 'depth-first' }))
   let polls = 0
   const { reason } = exhaustVerdictOf(
     property,
@@ -160,7 +169,9 @@ test('liveness requires an unbounded search', () => {
   const duel = catalogue.find(({ protocol }) => protocol.name === 'raft')!
   const property = duel.properties.filter(({ kind }) => kind === 'eventually')
   const search = (limits: SearchLimits) =>
-    protocolChecker(duel.protocol, property, { system: { config: 'duel' }, order: 'depth-first', limits })
+    releaseAfterTest(
+      protocolChecker(duel.protocol, property, { system: { config: 'duel' }, order: 'depth-first', limits }),
+    )
   expect(() => search({ depth: 5 })).toThrow('expected no bound on depth or states for a depth-first search')
   const { findings } = search({}).run()
   expect(findings.map(({ length }) => length === undefined)).toEqual([false, true])

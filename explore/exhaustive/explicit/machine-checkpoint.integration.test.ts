@@ -61,7 +61,9 @@ function search(design: Design, checkpoints?: Checkpoints) {
   const { protocol, properties } = suiteOf(build(design))
   const running = searchOf(protocol, properties, { checkpoints })
   const { resumed } = running.run()
-  return { result: comparableResult(running, properties), resumed }
+  const result = comparableResult(running, properties)
+  running.release()
+  return { result, resumed }
 }
 
 function checkpointsOf(design: Design, tables: 'own' | 'shared'): Checkpoint[] {

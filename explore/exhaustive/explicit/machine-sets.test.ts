@@ -49,8 +49,8 @@ test('a set-valued function has as many states and orbits as the reference', () 
     always('everybody knows itself', ({ knows }) => NAMES.every((name) => [...knows.get(name)].includes(name))),
   ])
   const states = referenceStates()
-  const { set, properties } = exhaustMachine(suite)
-  expect(set.size).toBe(states.length)
+  const { report, properties } = exhaustMachine(suite)
+  expect(report.distinct).toBe(states.length)
   expect(properties).toMatchObject([{ verdict: 'valid' }])
 
   const moved = (known: number, to: readonly number[]) => to.reduce((bits, n, i) => bits | (((known >> i) & 1) << n), 0)
@@ -59,7 +59,7 @@ test('a set-valued function has as many states and orbits as the reference', () 
       .map((to) => state.map((_, n) => moved(state[to.indexOf(n)]!, to)).join())
       .reduce((a, b) => (a < b ? a : b)),
   )
-  expect(exhaustMachine(suite, { reductions: { symmetry: true } }).set.size).toBe(new Set(forms).size)
+  expect(exhaustMachine(suite, { reductions: { symmetry: true } }).report.distinct).toBe(new Set(forms).size)
   expect(new Set(forms).size).toBeLessThan(states.length)
 })
 
@@ -144,8 +144,8 @@ describe('a constraint', () => {
       n <= last
 
   test('neither counts nor expands the states that violate it, including initial ones', () => {
-    const { set, report, properties } = counting(upTo)
-    expect([set.size, report.end]).toEqual([6, 'complete'])
+    const { report, properties } = counting(upTo)
+    expect([report.distinct, report.end]).toEqual([6, 'complete'])
     expect(properties).toMatchObject([{ verdict: 'valid' }])
   })
 

@@ -5,6 +5,7 @@ import { twoPhaseCommit } from '../../../models/two-phase-commit/index.js'
 import { type AnyProperty, always, finallyHolds, history } from '../../../properties/index.js'
 import { erased, ToyState, toy, toyWords } from '../../../test/protocols/minimal.js'
 import { Steered } from '../../../test/protocols/runs.js'
+import { releaseAfterTest, runAndRelease } from '../../../test/searches/release.js'
 import { Judge } from '../../judging/judge.js'
 import { type ProtocolSearchOptions, protocolChecker } from '../model/protocol-instance.js'
 import { exhaustVerdictOf } from './conclude.js'
@@ -12,7 +13,7 @@ import { exhaustVerdictOf } from './conclude.js'
 const small = { faults: { loss: 0, duplication: 0, timeout: 1, crash: 0, restart: 0 } }
 
 function exhaust(properties: AnyProperty[], options: ProtocolSearchOptions = {}, stopAfter = Infinity) {
-  const checker = protocolChecker(erased(twoPhaseCommit), properties, { system: small, ...options })
+  const checker = releaseAfterTest(protocolChecker(erased(twoPhaseCommit), properties, { system: small, ...options }))
   let polls = 0
   const report = checker.run(() => (polls++ >= stopAfter ? 'enough' : undefined))
   const verdicts = properties.map((property) => exhaustVerdictOf(property, report, 'holds', undefined))
@@ -78,7 +79,8 @@ test('stops after the level of the first violation, or continues until all prope
 
 test('a search ends with `states` exactly if it checked every state that it found', () => {
   const ends = Array.from({ length: 150 }, (_, states) => {
-    const { report } = exhaust([noResponses], { limits: { states: states + 1 } })
+    const options = { system: small, limits: { states: states + 1 } }
+    const report = runAndRelease(protocolChecker(erased(twoPhaseCommit), [noResponses], options))
     expect(report.judged === report.distinct).toBe(report.end === 'states')
     return report.end
   })
@@ -108,7 +110,7 @@ test('ignored messages that the network keeps do not prevent quiescence', () => 
       ({ nodes }) => nodes.node[1]!.count === count,
     ) as unknown as AnyProperty
   const verdictOf = (property: AnyProperty) => {
-    const report = protocolChecker(erased(protocol), [property], {}).run(() => undefined)
+    const report = runAndRelease(protocolChecker(erased(protocol), [property], {}))
     return exhaustVerdictOf(property, report, 'holds', undefined).verdict
   }
   expect([hasCount(1), hasCount(0)].map(verdictOf)).toEqual(['valid', 'invalid'])

@@ -5,6 +5,7 @@ import { createSearchWorkers } from '../../../runner/search/threads.js'
 import { oneIn, splitCases } from '../../../test/harness/long-cases.js'
 import { resultOf, smallSearches } from '../../../test/searches/declared.js'
 import { exhaustMachine } from '../../../test/searches/machines.js'
+import { releaseAfterTest } from '../../../test/searches/release.js'
 import type { SearchWorkers } from '../../engine/engine.js'
 
 /** Workers that take part from the first state on. */
@@ -16,7 +17,7 @@ const forcedWorkers = (threads: number): SearchWorkers | undefined => {
 splitCases(smallSearches, oneIn(36), (cases) => {
   test.each(cases)('$name', ({ search }) => {
     const [alone, ...together] = [1, 2, 5].map((threads) => {
-      const searched = search({ searchWorkers: forcedWorkers(threads) })
+      const searched = releaseAfterTest(search({ searchWorkers: forcedWorkers(threads) }))
       searched.run()
       return resultOf(searched)
     })

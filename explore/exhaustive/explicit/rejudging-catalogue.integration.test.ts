@@ -6,6 +6,7 @@ import { createSearchWorkers } from '../../../runner/search/threads.js'
 import { oneIn, splitCases } from '../../../test/harness/long-cases.js'
 import { comparableResult, copyCheckpoint } from '../../../test/searches/checkpoints.js'
 import { SMALL_SEARCH_STATES } from '../../../test/searches/declared.js'
+import { releaseAfterTest, runAndRelease } from '../../../test/searches/release.js'
 import { reductionsFor } from '../declared.js'
 import { searchOf } from '../sound-search.js'
 import type { Checkpoint } from './breadth-first.js'
@@ -30,10 +31,10 @@ splitCases(searches, oneIn(24), (cases) => {
     const offer = (take: () => Checkpoint): void => {
       if (++offers === exhaustive.found!.depth) last = copyCheckpoint(take())
     }
-    searchOf(suite.protocol, reversed, { ...options, checkpoints: { offer } }).run()
+    runAndRelease(searchOf(suite.protocol, reversed, { ...options, checkpoints: { offer } }))
     const searchWorkers = { ...createSearchWorkers(2)!, from: 0, isForced: true }
     const [fresh, resumed] = [{}, { searchWorkers, checkpoints: { last, offer() {} } }].map((more) => {
-      const search = searchOf(suite.protocol, properties, { ...options, ...more })
+      const search = releaseAfterTest(searchOf(suite.protocol, properties, { ...options, ...more }))
       search.run()
       return search
     })

@@ -16,6 +16,7 @@ import {
 import { erased } from '../../../test/protocols/minimal.js'
 import { comparableResult, copyCheckpoint } from '../../../test/searches/checkpoints.js'
 import { diskInMemory } from '../../../test/searches/disk.js'
+import { runAndRelease } from '../../../test/searches/release.js'
 import { CannotRejudge, ModelMismatch } from '../../engine/query-log.js'
 import { machineChecker } from '../model/machine-instance.js'
 import { searchOf } from '../sound-search.js'
@@ -75,7 +76,7 @@ const growing = everyStep<View>('g', neverDecreases('replica', 'sum')) as AnyPro
 function checkpointsOf(properties: readonly AnyProperty[], options: ModelCheckerOptions = {}, last?: Checkpoint) {
   const taken: Checkpoint[] = []
   const offer = (take: () => Checkpoint) => void taken.push(copyCheckpoint(take()))
-  searchOf(model, properties, { ...options, checkpoints: { last, offer } }).run()
+  runAndRelease(searchOf(model, properties, { ...options, checkpoints: { last, offer } }))
   return taken
 }
 
@@ -88,7 +89,9 @@ function finish(
   const setAside = (mismatch: ModelMismatch) => (mismatch instanceof CannotRejudge ? mismatch.message : undefined)
   const search = searchOf(of, properties, { ...options, checkpoints: { last, setAside, offer() {} } })
   const report = search.run()
-  return { report, result: comparableResult(search, properties) }
+  const result = comparableResult(search, properties)
+  search.release()
+  return { report, result }
 }
 
 const ALL = { untilDecided: true }
@@ -133,13 +136,14 @@ test('the checkpoints of a rejudged search resume as they are, and can be judged
   const suiteWith = (property: AnyProperty) => [property, counted(1), converged(7), never]
   const later = checkpointsOf(suiteWith(reordered), ALL, checkpointsOf(suiteWith(bounded), ALL)[5])
   expect(later.length).toBeGreaterThan(3)
+  const [unedited, afterEdit] = [reordered, shallow].map((property) => finish(suiteWith(property), ALL).result)
   for (const last of later) {
     const same = finish(suiteWith(reordered), ALL, last)
     expect(same.report.resumed).toEqual({ states: last.progress.judged, levels: last.progress.levels.length - 1 })
-    expect(same.result).toEqual(finish(suiteWith(reordered), ALL).result)
+    expect(same.result).toEqual(unedited)
     const edited = finish(suiteWith(shallow), ALL, last)
     expect(edited.report.resumed).toMatchObject({ rejudged: true })
-    expect(edited.result).toEqual(finish(suiteWith(shallow), ALL).result)
+    expect(edited.result).toEqual(afterEdit)
   }
 })
 
@@ -206,7 +210,7 @@ test('judges a machine again', () => {
   })
   const searchAvoiding = (corner: number, options: ModelCheckerOptions) => {
     const { properties } = machineSuite(grid, [always('p', ({ x, y }) => x !== corner || y !== corner)])
-    return machineChecker(grid, properties, options).run()
+    return runAndRelease(machineChecker(grid, properties, options))
   }
   let last: Checkpoint | undefined
   let offers = 0

@@ -4,6 +4,7 @@ import type { AnyProperty } from '../../../properties/index.js'
 import { safety } from '../../../properties/suites/raft/invariants.js'
 import { electionSafety } from '../../../properties/suites/raft/safety.js'
 import { raftSuite } from '../../../properties/suites/raft/suite.js'
+import { releaseAfterTest } from '../../../test/searches/release.js'
 import { exportTrace } from '../../../traces/export/index.js'
 import { formatTrace, parseTrace, replayTrace, systemOf } from '../../../traces/index.js'
 import { type ProtocolSearchOptions, protocolChecker } from '../model/protocol-instance.js'
@@ -14,7 +15,9 @@ const elections = electionSafety as unknown as AnyProperty
 function search(wipe: number, timeout: number, options: ProtocolSearchOptions = {}, property = elections) {
   const config = { servers: 3, clients: [], heartbeats: false, refusals: false }
   const faults = { crash: 1, restart: 1, wipe, timeout }
-  const checker = protocolChecker(raftSuite.protocol, [property], { system: { config, faults }, ...options })
+  const checker = releaseAfterTest(
+    protocolChecker(raftSuite.protocol, [property], { system: { config, faults }, ...options }),
+  )
   const report = checker.run()
   return { checker, report, length: report.findings[0]!.length }
 }

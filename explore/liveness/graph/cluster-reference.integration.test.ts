@@ -129,6 +129,7 @@ it('leadsTo agrees with the reference on random protocols, and every counterexam
       seen[isViolated ? 'invalid' : 'valid']++
       // Building the trace validates the lasso against the definition.
       if (isViolated) checker.counterexample('goes on', { modelFile: null })
+      checker.release()
     }),
     { numRuns: tries(400, 1_000), seed: 7 },
   )
@@ -154,6 +155,7 @@ it('eventuallyAlways agrees with the reference on random protocols', async () =>
       expect(finding!.length !== undefined).toBe(isViolated)
       seen[isViolated ? 'invalid' : 'valid']++
       if (isViolated) checker.counterexample('stays', { modelFile: null })
+      checker.release()
     }),
     { numRuns: tries(500, 1_000), seed: 11 },
   )

@@ -12,6 +12,7 @@ import {
 } from '../../../properties/index.js'
 import type { Fairness } from '../../../properties/kinds/property-types.js'
 import { erased, ToyState, toy, toyWords } from '../../../test/protocols/minimal.js'
+import { releaseAfterTest } from '../../../test/searches/release.js'
 import { formatTrace, parseTrace, replayTrace, systemOf, type Trace } from '../../../traces/index.js'
 import { exhaustVerdictOf } from '../../exhaustive/explicit/conclude.js'
 import { type ProtocolSearchOptions, protocolChecker } from '../../exhaustive/model/protocol-instance.js'
@@ -20,7 +21,7 @@ import { lassoFlaw } from './lasso-run.js'
 import { reductionFlaw } from './reductions.js'
 
 function judged(protocol: AnyProtocol, property: AnyProperty, options: ProtocolSearchOptions = {}) {
-  const checker = protocolChecker(protocol, [property], options)
+  const checker = releaseAfterTest(protocolChecker(protocol, [property], options))
   const report = checker.run()
   const verdict = exhaustVerdictOf(property, report, null, undefined)
   return { checker, report, verdict }

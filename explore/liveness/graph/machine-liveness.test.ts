@@ -98,8 +98,8 @@ test.each([
   ['three', 302],
   ['four', 1_566],
 ])('EWD840, %s nodes: termination is eventually detected, but only under fairness', (config, distinct) => {
-  const { set, properties } = exhaustMachine(terminationDetectionSpecSuite, { config })
-  expect(set.size).toBe(distinct)
+  const { report, properties } = exhaustMachine(terminationDetectionSpecSuite, { config })
+  expect(report.distinct).toBe(distinct)
   expect(properties.at(-1)).toEqual({
     name: 'termination is detected in the end',
     title: 'termination is eventually detected',

@@ -6,6 +6,7 @@ import { tries } from '../../../test/harness/thorough.js'
 import { erased, ToyState, toy, toyWords } from '../../../test/protocols/minimal.js'
 import { randomProtocols } from '../../../test/protocols/random.js'
 import { randomSource } from '../../../test/protocols/runs.js'
+import { runAndRelease } from '../../../test/searches/release.js'
 import { protocolChecker } from '../../exhaustive/model/protocol-instance.js'
 import { walk } from '../../walks/walk.js'
 import { extendedLassoTrace, LassoFinder } from './index.js'
@@ -26,11 +27,13 @@ test('finds a lasso only where the exhaustive search finds one, and mostly does 
         () => eventuallyAlways('goal', isGoal, options),
         () => leadsTo('goal', (view: AnyView) => numberAt('left', view) === 1, isGoal, options),
       ][kind]!()
-      const report = protocolChecker(protocol, [property], {
-        system: { faults },
-        limits: { states: 120 },
-        skipsProgress: true,
-      }).run()
+      const report = runAndRelease(
+        protocolChecker(protocol, [property], {
+          system: { faults },
+          limits: { states: 120 },
+          skipsProgress: true,
+        }),
+      )
       if (report.end !== 'complete') return
       const system = new System(protocol, { faults })
       const finder = new LassoFinder(system, property)

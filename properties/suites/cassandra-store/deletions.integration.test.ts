@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { protocolChecker } from '../../../explore/exhaustive/model/protocol-instance.js'
 import { type AnyProtocol, vocabularyOf } from '../../../kernel/index.js'
 import { cassandraStore } from '../../../models/cassandra-store/index.js'
+import { runAndRelease } from '../../../test/searches/release.js'
 import { propertiesFor } from '../../index.js'
 import { expectationIn } from '../../internal.js'
 import { cassandraStoreSuite as suite } from './suite.js'
@@ -14,7 +15,7 @@ function brokenPromises(protocol: AnyProtocol, config: string | object, names: r
   const promised = propertiesFor(suite, config).filter(
     (each) => names.includes(each.name) && expectationIn(suite, each, config).type === 'holds',
   )
-  const { findings } = protocolChecker(protocol, promised, { system: { config }, untilDecided: true }).run()
+  const { findings } = runAndRelease(protocolChecker(protocol, promised, { system: { config }, untilDecided: true }))
   return findings.flatMap(({ property, length }) => (length === undefined ? [] : property))
 }
 

@@ -12,6 +12,7 @@ import { multiLeader } from '../../../models/multi-leader/index.js'
 import { orderSaga } from '../../../models/order-saga/index.js'
 import { Copy, noWriteBack, quorumStore } from '../../../models/quorum-store/index.js'
 import { silenceIsConsent, twoPhaseCommit } from '../../../models/two-phase-commit/index.js'
+import { runAndRelease } from '../../../test/searches/release.js'
 import { catalogue, propertiesFor } from '../../index.js'
 import { expectationIn } from '../../internal.js'
 
@@ -22,7 +23,7 @@ function broken(protocol: { readonly name: string }, config: string | object, st
     (each) => !each.lemma && isSafety(each) && expectationIn(suite, each, config).type === 'holds',
   )
   const options = { system: { config }, untilDecided: true, limits: { states } }
-  const { findings } = protocolChecker(protocol as AnyProtocol, promised, options).run()
+  const { findings } = runAndRelease(protocolChecker(protocol as AnyProtocol, promised, options))
   return findings.flatMap(({ property, length }) => (length === undefined ? [] : property))
 }
 

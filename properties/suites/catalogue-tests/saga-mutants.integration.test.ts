@@ -4,6 +4,7 @@ import { searchOf } from '../../../explore/exhaustive/index.js'
 import { type AnyProtocol, vocabularyOf } from '../../../kernel/index.js'
 import { logInMemory, orchestratedSaga } from '../../../models/orchestrated-saga/index.js'
 import { orderSaga, type Status } from '../../../models/order-saga/index.js'
+import { runAndRelease } from '../../../test/searches/release.js'
 import { expectCaught } from '../../../test/suites/caught.js'
 import { brokenPromises } from '../../../test/suites/contract-alone.js'
 import { propertiesFor } from '../../index.js'
@@ -184,8 +185,8 @@ describe('orchestrated-saga', () => {
       ({ name, lemma }) => !lemma && name === 'a saga is given up although no service has refused it',
     )
     const isReached = (protocol: object): boolean =>
-      searchOf(protocol as AnyProtocol, givesUp, { system: { config: 'deadline' } }).run().findings[0]!.length !==
-      undefined
+      runAndRelease(searchOf(protocol as AnyProtocol, givesUp, { system: { config: 'deadline' } })).findings[0]!
+        .length !== undefined
     expect([orchestratedSaga, idle].map(isReached)).toEqual([true, false])
   })
 

@@ -1,6 +1,7 @@
 /** Expectations must also be right in configurations that have no name. Each one here is searched completely. */
 import { expect, test } from 'vitest'
 import { exhaustVerdictOf, searchOf } from '../../../explore/exhaustive/index.js'
+import { runAndRelease } from '../../../test/searches/release.js'
 import { requiredOutcome } from '../../internal.js'
 import { expectationIn, propertiesFor } from '../../kinds/suite.js'
 import type { Suite } from '../../kinds/suite-types.js'
@@ -20,7 +21,7 @@ test.each<[string, Suite, object]>([
   ['a job with one timeout', streamCheckpointsSuite, { sink: 'increment', timeouts: 1 }],
 ])('%s contradicts no expectation', (_, suite, config) => {
   const properties = propertiesFor(suite, config)
-  const report = searchOf(suite.protocol, properties, { system: { config }, untilDecided: true }).run()
+  const report = runAndRelease(searchOf(suite.protocol, properties, { system: { config }, untilDecided: true }))
   expect(report.end).toBe('complete')
   for (const property of properties) {
     const expected = requiredOutcome(expectationIn(suite, property, config)) ?? undefined

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { protocolChecker } from '../../../explore/exhaustive/model/protocol-instance.js'
 import { isSafety } from '../../../kernel/base/property-kinds/index.js'
 import { dynamoStore, next, variant } from '../../../models/dynamo-store/index.js'
+import { runAndRelease } from '../../../test/searches/release.js'
 import { sample } from '../../../test/suites/sampling.js'
 import { propertiesFor } from '../../index.js'
 import { expectationIn } from '../../internal.js'
@@ -12,7 +13,9 @@ const contractIn = (config: string) => propertiesFor(dynamoStoreSuite, config).f
 
 function violatedPromises(bug: string, config: string): string[] {
   const { protocol } = dynamoStoreSuite.variants.find((each) => each.protocol.variant === bug)!
-  const { findings } = protocolChecker(protocol, contractIn(config).filter(isSafety), { system: { config } }).run()
+  const { findings } = runAndRelease(
+    protocolChecker(protocol, contractIn(config).filter(isSafety), { system: { config } }),
+  )
   return findings.flatMap(({ property, length }) => (length === undefined ? [] : property))
 }
 

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest'
 import { searchOf } from '../../../explore/exhaustive/index.js'
 import { type AnyView, Run, System, toJson, viewOf } from '../../../kernel/index.js'
+import { runAndRelease } from '../../../test/searches/release.js'
 import { expected, sample } from '../../../test/suites/sampling.js'
 import { type AnyProperty, type Suite, sometimes } from '../../index.js'
 import { raftSnapshotsSuite } from '../raft-snapshots/suite.js'
@@ -9,7 +10,7 @@ import { raftMembershipSuite } from './suite.js'
 /** The distance to the nearest state that the property matches, or the search outcome if there is none. */
 function nearest({ protocol }: Suite, property: AnyProperty, config: string | object): number | string {
   const options = { system: { config }, until: property.name, reductions: { obsolete: true } }
-  const { findings, end } = searchOf(protocol, [property], options).run(() => undefined)
+  const { findings, end } = runAndRelease(searchOf(protocol, [property], options))
   return findings[0]!.length ?? end
 }
 

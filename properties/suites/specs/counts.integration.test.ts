@@ -4,6 +4,7 @@ import { ClusterRowModel } from '../../../explore/engine/cluster/model.js'
 import { BreadthFirst } from '../../../explore/exhaustive/explicit/breadth-first.js'
 import { Memoised, System } from '../../../kernel/index.js'
 import { exhaustMachine } from '../../../test/searches/machines.js'
+import { releaseAfterTest } from '../../../test/searches/release.js'
 import { catalogue } from '../../catalogue.js'
 import type { StateProperty } from '../../kinds/property-types.js'
 import { expectationOf, propertiesFor } from '../../kinds/suite.js'
@@ -75,7 +76,7 @@ describe('plain machines', { timeout: TIMEOUT_MS }, () => {
     const suite = machineSpecs.find(({ machine }) => machine.name === name)!
     const result = exhaustMachine(suite, { config })
     expect(result.report.end).toBe('complete')
-    expect(result.set.size).toBe(distinct)
+    expect(result.report.distinct).toBe(distinct)
     if (generated !== undefined) expect(result.report.generated).toBe(generated)
     if (depth !== undefined) expect(result.report.statesPerDepth.length).toBe(depth)
     for (const { name: property, verdict } of result.properties) {
@@ -137,6 +138,7 @@ describe('actor systems', { timeout: TIMEOUT_MS }, () => {
     const { protocol } = actorSpecs.find((suite) => suite.protocol.name === name)!
     const system = new System(protocol, { config })
     const search = new BreadthFirst(new ClusterRowModel(system))
+    releaseAfterTest(search.model.engine)
     search.run()
     return { system, search }
   }

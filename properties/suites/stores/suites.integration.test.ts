@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest'
 import { protocolChecker } from '../../../explore/exhaustive/model/protocol-instance.js'
 import { configs as spannerConfigs, conflict as spannerConflict } from '../../../models/spanner/configs.js'
+import { runAndRelease } from '../../../test/searches/release.js'
 import { requiredOutcome } from '../../internal.js'
 import { expectationIn, propertiesFor } from '../../kinds/suite.js'
 import { adlsGeoSuite } from '../adls-geo/suite.js'
@@ -37,10 +38,12 @@ const cases = suites.flatMap((suite) =>
 
 test.each(cases)('%s %s meets its expectations in an exhaustive search', (_, __, suite, config) => {
   const properties = propertiesFor(suite, config)
-  const { findings, end } = protocolChecker(suite.protocol, properties, {
-    system: { config },
-    untilDecided: true,
-  }).run()
+  const { findings, end } = runAndRelease(
+    protocolChecker(suite.protocol, properties, {
+      system: { config },
+      untilDecided: true,
+    }),
+  )
   expect(end).toBe('complete')
   for (const property of properties) {
     const { length, undecided } = findings.find((finding) => finding.property === property.name)!
@@ -59,10 +62,12 @@ test('Spanner refuses a horizon that ends before a commit wait does', () => {
 
 test('Citus serves a stale read after a worker fails during COMMIT PREPARED, and keeps the write', () => {
   const config = citusSuite.protocol.definition.configs.recovery!
-  const { findings } = protocolChecker(citusSuite.protocol, propertiesFor(citusSuite, config), {
-    system: { config: { ...config, recoveries: 0 } },
-    untilDecided: true,
-  }).run()
+  const { findings } = runAndRelease(
+    protocolChecker(citusSuite.protocol, propertiesFor(citusSuite, config), {
+      system: { config: { ...config, recoveries: 0 } },
+      untilDecided: true,
+    }),
+  )
   const violated = findings.filter(({ length }) => length !== undefined).map(({ property }) => property)
   expect(violated).toContain('no stale reads')
   expect(violated).not.toContain('no acknowledged write is lost')

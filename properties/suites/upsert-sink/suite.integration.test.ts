@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { exhaustVerdictOf, searchOf } from '../../../explore/exhaustive/index.js'
 import { vocabularyOf } from '../../../kernel/index.js'
 import { upsertSink } from '../../../models/upsert-sink/index.js'
+import { runAndRelease } from '../../../test/searches/release.js'
 import { expected, sample } from '../../../test/suites/sampling.js'
 import { requiredOutcome } from '../../internal.js'
 import { expectationIn, propertiesFor } from '../../kinds/suite.js'
@@ -26,7 +27,7 @@ const COMBINATIONS = ['overwrite', 'versions', 'tombstones'].flatMap((merge) =>
 
 function expectAsDeclared(config: string | object): void {
   const properties = propertiesFor(suite, config)
-  const report = searchOf(upsertSink, properties, { system: { config }, untilDecided: true }).run()
+  const report = runAndRelease(searchOf(upsertSink, properties, { system: { config }, untilDecided: true }))
   expect(report.end).toBe('complete')
   for (const property of properties) {
     const declared = requiredOutcome(expectationIn(suite, property, config)) ?? undefined
@@ -67,5 +68,5 @@ test('a table that never reports an error leaves two properties unreached', () =
 test('the contract rejects a row that goes back only once, with the last change', () => {
   const config = { errors: 0, faults: {}, outOfOrder: true, merge: 'overwrite', guard: 'none', changes: 2 }
   const monotonic = suite.properties.filter(({ name }) => name === 'a row never goes back to an earlier state')
-  expect(searchOf(upsertSink, monotonic, { system: { config } }).run().findings[0]!.length).toBeDefined()
+  expect(runAndRelease(searchOf(upsertSink, monotonic, { system: { config } })).findings[0]!.length).toBeDefined()
 })

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { exhaustVerdictOf, searchOf } from '../../../explore/exhaustive/index.js'
 import { type AnyProtocol, vocabularyOf } from '../../../kernel/index.js'
 import { announce, xaCommit } from '../../../models/xa-commit/index.js'
+import { runAndRelease } from '../../../test/searches/release.js'
 import { describeSuite } from '../../../test/suites/sampling.js'
 import { propertiesFor } from '../../index.js'
 import { xaCommitSuite } from './suite.js'
@@ -15,7 +16,7 @@ function refuted(protocol: { readonly name: string }, fields: object = {}): stri
   const config = { ...xaCommit.definition.configs.willing, faults: {}, timeouts: 1, ...fields }
   const properties = propertiesFor(xaCommitSuite, config)
   const options = { system: { config }, untilDecided: true }
-  const report = searchOf(protocol as AnyProtocol, properties, options).run()
+  const report = runAndRelease(searchOf(protocol as AnyProtocol, properties, options))
   return properties
     .filter((property) => exhaustVerdictOf(property, report, 'holds', undefined).verdict !== 'valid')
     .map(({ name }) => name)

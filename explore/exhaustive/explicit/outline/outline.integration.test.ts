@@ -4,18 +4,21 @@ import { oneOf, range, variables } from '../../../../kernel/machine/index.js'
 import { twoPhaseCommit } from '../../../../models/two-phase-commit/index.js'
 import { type AnyProperty, always, machineSuite } from '../../../../properties/index.js'
 import { counters, erased } from '../../../../test/protocols/minimal.js'
-import { exhaustMachine } from '../../../../test/searches/machines.js'
+import { inspectMachine } from '../../../../test/searches/machines.js'
+import { releaseAfterTest } from '../../../../test/searches/release.js'
 import { type ProtocolSearchOptions, protocolChecker } from '../../model/protocol-instance.js'
 import { outlineOf } from './outline.js'
 
 const none = { loss: 0, duplication: 0, timeout: 0, crash: 0, restart: 0 }
 
 function searched(faults: Record<string, number>, options: ProtocolSearchOptions = {}, properties: AnyProperty[] = []) {
-  const checker = protocolChecker(erased(twoPhaseCommit), properties, {
-    system: { faults },
-    untilDecided: true,
-    ...options,
-  })
+  const checker = releaseAfterTest(
+    protocolChecker(erased(twoPhaseCommit), properties, {
+      system: { faults },
+      untilDecided: true,
+      ...options,
+    }),
+  )
   const report = checker.run()
   return { checker, report, outline: outlineOf(checker.outlineSource()!)! }
 }
@@ -55,7 +58,7 @@ test('under reductions, every step leads to a stored representative', () => {
 })
 
 test('each alternative of a handler is a separate, labelled step', () => {
-  const checker = protocolChecker(counters(), [], {})
+  const checker = releaseAfterTest(protocolChecker(counters(), [], {}))
   const report = checker.run()
   const { steps, graph } = outlineOf(checker.outlineSource()!)!
   expect(steps.perDepth.reduce((total, depth) => total + depth.steps, 0)).toBe(report.generated - 1)
@@ -85,7 +88,7 @@ test('a small state space has a graph, with the path to the nearest violation', 
 })
 
 test('a large state space has no graph, and a stop request cancels the outline', () => {
-  const checker = protocolChecker(erased(twoPhaseCommit), [], {})
+  const checker = releaseAfterTest(protocolChecker(erased(twoPhaseCommit), [], {}))
   checker.run()
   expect(checker.report().distinct).toBeGreaterThan(20_000)
   const outline = outlineOf(checker.outlineSource()!)!
@@ -104,7 +107,7 @@ const counter = machine({
 
 test('the outline of a machine has its variables, actions and violations', () => {
   const suite = machineSuite(counter, [always<{ n: number }>('below 4', ({ n }) => n < 4) as never])
-  const { steps, graph } = outlineOf(exhaustMachine(suite).search.outlineSource()!)!
+  const { steps, graph } = outlineOf(inspectMachine(suite).search.outlineSource()!)!
   expect(steps.actions).toEqual([
     { name: 'Again', steps: 6 },
     { name: 'One', steps: 5 },

@@ -4,13 +4,13 @@ import { canonicalText, compareJson, type Json } from '../../../../kernel/index.
 import { each, oneOf, subsetOf, variables } from '../../../../kernel/machine/index.js'
 import { always, type MachineSuite, machineSuite, type Property } from '../../../../properties/index.js'
 import { machineSpecs } from '../../../../properties/suites/specs/index.js'
-import { exhaustMachine, type MachineSearchOptions } from '../../../../test/searches/machines.js'
+import { exhaustMachine, inspectMachine, type MachineSearchOptions } from '../../../../test/searches/machines.js'
 import { permutations } from '../../../state-space/permutations.js'
 import { symmetricSetsOf } from './field-symmetry.js'
 
 const specOf = (name: string): MachineSuite => machineSpecs.find(({ machine }) => machine.name === `specs/${name}`)!
 const orbits = (name: string, config: object | string) =>
-  exhaustMachine(specOf(name), { config, reductions: { symmetry: true } }).set.size
+  exhaustMachine(specOf(name), { config, reductions: { symmetry: true } }).report.distinct
 
 /** These counts are published, or were found independently of this search. */
 test.each([
@@ -47,7 +47,7 @@ test.each([
   ['river-crossing', 'three'],
   ['paxos', { acceptors: 3, values: 2, lastBallot: 0 }],
 ] as const)('%s: the reduced search has one state per orbit of the full search', (name, config) => {
-  const { system, set } = exhaustMachine(specOf(name), { config })
+  const { system, set } = inspectMachine(specOf(name), { config })
   const sets = symmetricSetsOf(system)
   let namings: ReadonlyMap<string, string>[] = [new Map()]
   for (const set of sets)
@@ -64,7 +64,7 @@ test.each([
     forms.add(namings.map((names) => canonicalText(renamed(json, names))).reduce((a, b) => (a < b ? a : b)))
   }
   const reduced = exhaustMachine(specOf(name), { config, reductions: { symmetry: true } })
-  expect(reduced.set.size).toBe(forms.size)
+  expect(reduced.report.distinct).toBe(forms.size)
   expect(reduced.report.reductions.symmetry).toEqual({ sets, permutations: namings.length })
   expect(reduced.properties.map(({ verdict }) => verdict)).toEqual(
     exhaustMachine(specOf(name), { config, checkReductions: true }).properties.map(({ verdict }) => verdict),
@@ -107,7 +107,7 @@ const others = followers((a, b) => a !== b)
 test('with names as values, the counterexample is concrete and as short as without symmetry', () => {
   const [plain, reduced] = [{}, { reductions: { symmetry: true } }].map((options) => search(others, noLoop, options))
   // By Burnside's lemma: (27 + 3 · 3 + 2 · 3) / 6.
-  expect([plain!.set.size, reduced!.set.size]).toEqual([27, 7])
+  expect([plain!.report.distinct, reduced!.report.distinct]).toEqual([27, 7])
   const [long, short] = [plain!, reduced!].map(({ properties: [verdict] }) =>
     verdict?.verdict === 'invalid' ? verdict.counterexample! : [],
   )
@@ -130,7 +130,7 @@ test('an asymmetric action, initial state or property is an error', () => {
     expect(() => search(others, ofA, options)).toThrow(
       "followers: property 'a is unknown': expected a property that is symmetric",
     )
-  expect(search(others, noLoop, { checkReductions: true }).set.size).toBe(27)
+  expect(search(others, noLoop, { checkReductions: true }).report.distinct).toBe(27)
 })
 
 test('malformed symmetric sets, and permutations that leave a domain, are errors', () => {

@@ -4,6 +4,7 @@ import { isQuiescent, ModelError, System } from '../../../../kernel/index.js'
 import type { RoleDefinition } from '../../../../kernel/vocabulary/vocabulary.js'
 import { type AnyProperty, always } from '../../../../properties/index.js'
 import { erased, type Toy, type ToyOptions, type ToyState, toy, toyWords } from '../../../../test/protocols/minimal.js'
+import { releaseAfterTest } from '../../../../test/searches/release.js'
 import { replayTrace } from '../../../../traces/index.js'
 import { type ProtocolSearchOptions, protocolChecker } from '../../model/protocol-instance.js'
 
@@ -44,7 +45,7 @@ const neverKept = always<{ nodes: { node: readonly ToyState[] } }>('nothing is k
 ) as unknown as AnyProperty
 
 const search = (protocol: ReturnType<typeof listening>, options: ProtocolSearchOptions = {}) =>
-  protocolChecker(protocol, [neverKept], { untilDecided: true, ...options })
+  releaseAfterTest(protocolChecker(protocol, [neverKept], { untilDecided: true, ...options }))
 const dropping = { reductions: { obsolete: true } }
 
 function errorOf(protocol: ReturnType<typeof listening>, options: ProtocolSearchOptions): ModelError {

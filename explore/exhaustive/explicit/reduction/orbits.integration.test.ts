@@ -16,6 +16,7 @@ import {
 import { catalogue } from '../../../../properties/index.js'
 import { erased, ToyState, toyWords } from '../../../../test/protocols/minimal.js'
 import { decoded, sorted, successorsOf } from '../../../../test/reference/breadth-first.js'
+import { runAndRelease } from '../../../../test/searches/release.js'
 import { permutations } from '../../../state-space/permutations.js'
 import { protocolChecker } from '../../model/protocol-instance.js'
 
@@ -89,8 +90,7 @@ function classes(
 }
 
 function reduced(protocol: AnyProtocol, system: SystemOptions) {
-  const checker = protocolChecker(protocol, [], { system, reductions: { symmetry: true } })
-  return checker.run()
+  return runAndRelease(protocolChecker(protocol, [], { system, reductions: { symmetry: true } }))
 }
 
 const protocolOf = (name: string): AnyProtocol => catalogue.find(({ protocol }) => protocol.name === name)!.protocol

@@ -1,6 +1,7 @@
 /** The savings from reductions in Raft, where most states differ only in dead messages or node names. */
 import { describe, expect, test } from 'vitest'
 import { catalogue, isLiveness, propertiesFor } from '../../../../properties/index.js'
+import { runAndRelease } from '../../../../test/searches/release.js'
 import { protocolChecker } from '../../model/protocol-instance.js'
 import type { Reductions } from './reduced-space.js'
 
@@ -14,7 +15,11 @@ function distinct(fields: object, reductions: Reductions): number {
     (each) => each.kind !== 'sometimes' && !isLiveness(each),
   )
   const system = { config: { ...quiescent, ...fields } }
-  const { end, distinct: found, findings } = protocolChecker(suite.protocol, properties, { system, reductions }).run()
+  const {
+    end,
+    distinct: found,
+    findings,
+  } = runAndRelease(protocolChecker(suite.protocol, properties, { system, reductions }))
   expect(end).toBe('complete')
   expect(findings.every(({ length }) => length === undefined)).toBe(true)
   return found
@@ -40,7 +45,7 @@ test('without refusals, requests of earlier terms are dead too, and the debug mo
   const { definition } = suite.protocol
   const protocol = { ...suite.protocol, definition: { ...definition, configs: { silent: config } } }
   const [checked, reduced] = [{ checkReductions: true }, { reductions: both }].map((options) =>
-    protocolChecker(protocol, [], options).run(),
+    runAndRelease(protocolChecker(protocol, [], options)),
   )
   expect([checked!.end, reduced!.end]).toEqual(['complete', 'complete'])
   expect(checked!.reductions.checked!.deadMessages).toBeGreaterThan(1_000)

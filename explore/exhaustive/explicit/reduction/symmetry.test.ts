@@ -4,6 +4,7 @@ import { ModelError } from '../../../../kernel/index.js'
 import type { RoleDefinition } from '../../../../kernel/vocabulary/vocabulary.js'
 import { type AnyProperty, always, sometimes } from '../../../../properties/index.js'
 import { erased, type Toy, type ToyOptions, type ToyState, toy, toyWords } from '../../../../test/protocols/minimal.js'
+import { releaseAfterTest } from '../../../../test/searches/release.js'
 import { replayTrace } from '../../../../traces/index.js'
 import { type ProtocolSearchOptions, protocolChecker } from '../../model/protocol-instance.js'
 
@@ -34,7 +35,7 @@ const search = (
   protocol: ReturnType<typeof broadcasting>,
   options: ProtocolSearchOptions = {},
   properties = [fewSeen],
-) => protocolChecker(protocol, properties, { untilDecided: true, ...options })
+) => releaseAfterTest(protocolChecker(protocol, properties, { untilDecided: true, ...options }))
 const exchanging = { reductions: { symmetry: true } }
 
 function errorOf(...given: Parameters<typeof search>): ModelError {
