@@ -13,6 +13,7 @@ import { orderSaga } from '../../../models/order-saga/index.js'
 import { Copy, noWriteBack, quorumStore } from '../../../models/quorum-store/index.js'
 import { silenceIsConsent, twoPhaseCommit } from '../../../models/two-phase-commit/index.js'
 import { catalogue } from '../../index.js'
+import { runAndRelease } from '../../../test/searches/release.js'
 import { expectationIn } from '../../internal.js'
 import { propertiesFor } from '../../kinds/index.js'
 
@@ -23,7 +24,7 @@ function broken(protocol: { readonly name: string }, config: string | object, st
     (each) => !each.lemma && isSafety(each) && expectationIn(suite, each, config).type === 'holds',
   )
   const options = { system: { config }, untilDecided: true, limits: { states } }
-  const { findings } = protocolChecker(protocol as AnyProtocol, promised, options).run()
+  const { findings } = runAndRelease(protocolChecker(protocol as AnyProtocol, promised, options))
   return findings.flatMap(({ property, length }) => (length === undefined ? [] : property))
 }
 
