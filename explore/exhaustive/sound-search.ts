@@ -166,6 +166,7 @@ class SoundSearch<Attempt extends SearchAttempt> {
         this.#storage = this.options.storage ?? FIRST_ENCODING
       }
     }
+    this.#attempt.release()
     this.#attempt = this.#start(this.#restartReason === undefined ? last : undefined)
   }
 
