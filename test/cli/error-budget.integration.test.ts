@@ -1,7 +1,7 @@
 /** No report says "no faults" of a configuration in which nodes may report errors. */
 import { expect, test } from 'vitest'
 import { flowed } from '../traces/flowed.js'
-import { faultline, folder } from './run.js'
+import { quickly } from './run.js'
 
 const configWith = (errors: number): string[] => [
   ...['--config', JSON.stringify({ errors, faults: {}, participants: 1 })],
@@ -9,7 +9,7 @@ const configWith = (errors: number): string[] => [
 ]
 
 async function reportOf(...command: string[]): Promise<string> {
-  const { stdout } = await faultline(command, { cwd: folder() })
+  const { stdout } = await quickly(command)
   return flowed(stdout)
 }
 

@@ -1,11 +1,20 @@
 /** Runs the built command line, as a child process or by calling its `main`. */
 
 import { type ChildProcess, spawn } from 'node:child_process'
-import { type Dirent, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import {
+  type Dirent,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs'
 import { createRequire } from 'node:module'
 import { tmpdir } from 'node:os'
 import { basename, dirname, join } from 'node:path'
-import { quote } from 'shell-quote'
+import { parse, quote } from 'shell-quote'
 import { expect, onTestFinished, type TestContext } from 'vitest'
 import { V8_FLAGS } from '../harness/v8-flags.js'
 
@@ -66,7 +75,7 @@ let lastCall: Promise<unknown> | undefined
 
 /**
  * Calls `main` in this process, which is much faster than starting one. Only for commands that end by themselves. Model
- * files stay loaded, so a test that edits one must use `faultline`.
+ * files stay loaded, so a test that edits one must use `reloading`.
  */
 export function quickly(
   args: string | readonly string[],
@@ -78,6 +87,32 @@ export function quickly(
   const call = lastCall.then(() => callMain(words(args), cwd, columns)).then(rejectInternalError)
   lastCall = call.catch(() => {})
   return call
+}
+
+let reloads = 0
+
+/** Like `quickly`, for a project whose files may have changed. Node loads a path once, so the folder has a new name during the call. */
+export async function reloading(args: string | readonly string[], { cwd }: { readonly cwd: string }): Promise<Ended> {
+  const renamed = `${cwd}-${++reloads}`
+  renameSync(cwd, renamed)
+  try {
+    return await quickly(args, { cwd: renamed })
+  } finally {
+    renameSync(renamed, cwd)
+  }
+}
+
+/** Runs a command that a report has printed, with `quickly`. */
+export function repeating(command: string, options: Pick<RunOptions, 'cwd'> = {}): Promise<Ended> {
+  const [program, ...args] = parse(command.replace(/^npx /, ''))
+  expect(program).toBe('faultline')
+  return quickly(args as string[], options)
+}
+
+/** Returns a function that calls `compute` once for each list of arguments, so that tests can share a result. */
+export function shared<Args extends string[], Result>(compute: (...args: Args) => Result): (...args: Args) => Result {
+  const results = new Map<string, Result>()
+  return (...args) => results.getOrInsertComputed(JSON.stringify(args), () => compute(...args))
 }
 
 /** With `columns`, standard output is a terminal. */

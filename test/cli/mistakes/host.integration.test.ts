@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { faultline, folder, type RunOptions } from '../run.js'
+import { faultline, folder, quickly, type RunOptions } from '../run.js'
 
 interface Parts {
   readonly initial?: string
@@ -11,7 +11,7 @@ interface Parts {
   readonly property?: string
 }
 
-function check(parts: Parts, flags = '', options: RunOptions = {}) {
+function check(parts: Parts, flags = '', options?: RunOptions) {
   const { initial = '-1', message = '0', options: given = 'configs: { only: {} }', property = 'true' } = parts
   const cwd = folder()
   const text = `import { always, suite, vocabulary } from 'faultline'
@@ -26,7 +26,8 @@ function check(parts: Parts, flags = '', options: RunOptions = {}) {
     const model = protocol({ name: 'toy', roles: { node }, cluster: () => ({ node: 1 }), workload: () => [], ${given} })
     export const checks = suite(model, [always('holds', ({ nodes }) => nodes.node[0].held <= 0 && ${property})])`
   writeFileSync(join(cwd, 'model.ts'), text)
-  return faultline(`check model.ts --quick --no-database ${flags}`, { cwd, ...options })
+  const command = `check model.ts --quick --no-database ${flags}`
+  return options === undefined ? quickly(command, { cwd }) : faultline(command, { cwd, ...options })
 }
 
 test.each(['--workers 1', '--workers 2'])('a model sees UTC and en-US on any machine, with %s', async (workers) => {

@@ -1,8 +1,9 @@
 /** A failure prints the commands and the waiver with which to go on, and each of them works. */
 import { readFileSync, writeFileSync } from 'node:fs'
+import { dirname } from 'node:path'
 import { expect, test } from 'vitest'
 import { LINES_AFTER_DIAGRAM_MAX } from '../../../traces/render/index.js'
-import { faultline, fileWith, folder } from '../run.js'
+import { fileWith, folder, quickly, reloading } from '../run.js'
 
 /** A duplicate charges twice. `options` are those of the property that notices it. */
 const payments = (options: string): string =>
@@ -37,11 +38,11 @@ function expectBrief(report: string): void {
 
 test('a failure of a file prints the command that rechecks only its configuration', async () => {
   const cwd = folder()
-  const whole = await faultline(['check', payments('{}'), '--quick', '--seed', '7', '--no-database'], { cwd })
+  const whole = await quickly(['check', payments('{}'), '--quick', '--seed', '7', '--no-database'], { cwd })
   expectBrief(whole.stdout)
   const command = commandAfter('only this configuration', whole.stdout)
   expect(command.slice(2)).toEqual(['--config', 'noisy', '--quick', '--seed', '7'])
-  const again = await faultline(command, { cwd })
+  const again = await quickly(command, { cwd })
   expect(again).toMatchObject({ code: 1, stdout: expect.stringContaining("(noisy) violates 'charged once'") })
   expect(again.stdout).not.toContain('only this configuration')
 })
@@ -50,18 +51,19 @@ test.each([
   ['check', '--quick'],
   ['exhaust', '--config=noisy'],
 ])('with --bail, %s prints the waiver of a violated lemma and the next command', async (verb, flag) => {
-  const [file, cwd] = [payments('{ lemma: true }'), folder()]
-  const bailed = await faultline([verb, file, flag, '--bail'], { cwd })
+  const file = payments('{ lemma: true }')
+  const cwd = dirname(file)
+  const bailed = await quickly([verb, 'payments.ts', flag, '--bail'], { cwd })
   expect(bailed.code).toBe(1)
   expectBrief(bailed.stdout)
   const next = commandAfter('To check the contract', bailed.stdout)
-  expect((await faultline(next, { cwd })).stdout).toContain('only lemmas are violated')
+  expect((await quickly(next, { cwd })).stdout).toContain('only lemmas are violated')
   const [waiver] = /waived: .*/.exec(bailed.stdout)!
   writeFileSync(file, readFileSync(file, 'utf8').replace('/* waiver */', waiver))
-  expect((await faultline([...next, '--bail'], { cwd })).code).toBe(0)
+  expect((await reloading([...next, '--bail'], { cwd })).code).toBe(0)
 })
 
 test('a violation of the contract gets no waiver', async () => {
-  const { stdout } = await faultline(['check', payments('{}'), '--quick', '--bail'])
+  const { stdout } = await quickly(['check', payments('{}'), '--quick', '--bail'])
   expect(stdout).not.toMatch(/waived|To check the contract/)
 })

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { createLinkedProject, REPOSITORY, vitest } from '../docs-project.js'
-import { faultline, filesIn, folder, LONG, model, quickly } from '../run.js'
+import { filesIn, folder, LONG, model, quickly } from '../run.js'
 
 const FILE = model('scripted.ts')
 const IMPOSSIBLE = 'line 2 is impossible: crash at teller cannot happen there, because the budget faults.crash is 0'
@@ -37,7 +37,7 @@ test('a violation that a script leads to is the same on any number of workers', 
   const reportOn = async (workers: number) => {
     const cwd = folder()
     const flags = `--runs 1 --depth 1 --states 4 --guided 50 --json --out traces --workers ${workers}`
-    const { stdout } = await faultline(['check', `${FILE}/lostReply`, ...flags.split(' ')], { cwd })
+    const { stdout } = await quickly(['check', `${FILE}/lostReply`, ...flags.split(' ')], { cwd })
     return { properties: JSON.parse(stdout).targets[0].properties, traces: filesIn(join(cwd, 'traces')) }
   }
   const single = await reportOn(1)
@@ -93,7 +93,7 @@ test.each([
   const cwd = folder()
   writeFileSync(join(cwd, 'queued.ts'), QUEUED)
   const [name, ...flags] = command.split(' ')
-  const result = await faultline([name!, 'queued.ts', ...flags, '--workers', '1'], { cwd })
+  const result = await quickly([name!, 'queued.ts', ...flags, '--workers', '1'], { cwd })
   expect(unwrapped(result.stdout), result.stderr).toContain(PENDING)
   expect(result.code).toBe(code)
 })

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { flowed } from '../../traces/flowed.js'
-import { faultline, folder, model, quickly } from '../run.js'
+import { folder, model, quickly } from '../run.js'
 
 const exhaustOf = (name: string, ...flags: string[]) =>
   quickly([
@@ -51,9 +51,9 @@ test('the timer that a copy adds fires under the bound of its original, and the 
     .replace("'refunded'), done(command, 'refund'))", "'refunded'), done(command, 'refund'), words.setTimer('pay'))")
   writeFileSync(file, edited)
   const search = 'exhaust orchestrated-saga.check.ts --config calm --workers 1 --no-database'
-  const { code, stdout } = await faultline(`${search} --out traces --verbose`, { cwd })
+  const { code, stdout } = await quickly(`${search} --out traces --verbose`, { cwd })
   expect(code, stdout).toBe(1)
   expect(flowed(stdout)).toContain('does not count the added timer pay')
   const [trace] = /traces\/\S+\.json/.exec(stdout)!
-  expect(flowed((await faultline(`replay ${trace}`, { cwd })).stdout)).toContain('behaved as recorded')
+  expect(flowed((await quickly(`replay ${trace}`, { cwd })).stdout)).toContain('behaved as recorded')
 })

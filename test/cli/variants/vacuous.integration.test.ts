@@ -1,12 +1,12 @@
 /** An inherited property may be vacuous in one configuration, if another one has tested it. */
 import { expect, test } from 'vitest'
 import { flowed } from '../../traces/flowed.js'
-import { faultline, model } from '../run.js'
+import { model, quickly } from '../run.js'
 
 async function checked(suite: string, ...flags: string[]) {
   const states = flags.includes('--states') ? [] : ['--states', '5000']
   const effort = ['--expected', '--runs', '100', '--guided', '0', ...states, '--workers', '1']
-  const { code, stdout } = await faultline(['check', `${model('turns.ts')}/${suite}`, ...effort, ...flags])
+  const { code, stdout } = await quickly(['check', `${model('turns.ts')}/${suite}`, ...effort, ...flags])
   return { code, report: flowed(stdout) }
 }
 

@@ -2,7 +2,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { faultline, folder } from '../run.js'
+import { faultline, folder, quickly, reloading } from '../run.js'
 
 /** An assertion fails one step after the coordinates add up to `limit`. */
 const grid = (limit: number): string => `import assert from 'node:assert'
@@ -33,16 +33,16 @@ test('a failed assertion is saved, fails again, and is removed once it is fixed'
   expect(first.code).toBe(1)
   expect(first.stdout).toContain('An assertion failed in step 6: too far (grid.ts:10)')
   expect(readFileSync(join(cwd, 'pages/index.html'), 'utf8')).toContain('grid.one.assertions-hold.html')
-  expect((await faultline(check, { cwd })).stdout).toContain('(again, from .faultline/')
+  expect((await quickly(check, { cwd })).stdout).toContain('(again, from .faultline/')
   writeFileSync(join(cwd, 'grid.ts'), grid(1000))
-  const fixed = await faultline(check, { cwd })
+  const fixed = await reloading(check, { cwd })
   expect([fixed.code, fixed.stdout]).toEqual([0, expect.stringContaining('no longer fails: removed')])
 })
 
 test('exhaust gives the same counterexample on one and two workers', async () => {
   const cwd = project(50)
   const [one, two] = [
-    await faultline('exhaust grid.ts --workers 1 --json', { cwd }),
+    await quickly('exhaust grid.ts --workers 1 --json', { cwd }),
     await faultline('exhaust grid.ts --workers 2 --json', { cwd }),
   ].map(({ code, stdout }) => ({ code, properties: JSON.parse(stdout).properties }))
   expect(one).toMatchObject({

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { faultline, model, quickly } from '../run.js'
+import { model, quickly, reloading } from '../run.js'
 import { projectWith } from '../sharded.js'
 
 const RULES = model('client-rules.ts')
@@ -70,7 +70,7 @@ test('a saved failure with a mix stays unknown, until the option rules it out', 
   expect(await quickly(command, { cwd })).toMatchObject({ code: 2, stdout: expect.stringContaining('still fails') })
   const stated = readFileSync(RULES, 'utf8').replace('sessions({})', 'sessions({ whole: true })')
   writeFileSync(join(cwd, 'client-rules.ts'), stated)
-  expect((await faultline(command, { cwd })).code).toBe(0)
+  expect((await reloading(command, { cwd })).code).toBe(0)
   expect(saved()).toEqual([])
 })
 

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { expect, test } from 'vitest'
-import { faultline, fileWith, quickly } from '../run.js'
+import { fileWith, quickly, reloading } from '../run.js'
 
 /** A server that answers numbered requests. `actions` adds to what it does with one that was sent. */
 const server = (actions: string, last = 3) => `
@@ -61,6 +61,6 @@ test('a saved lasso replays, and is rerun until the design is mended', async () 
   expect((await run('replay faultline-traces/requests.only.answered.json', cwd)).code).toBe(1)
   expect(await run('check model.ts', cwd)).toMatchObject({ code: 1, text: expect.stringContaining('still fails') })
   writeFileSync(join(cwd, 'model.ts'), server(PASS_ROUND.replace("{ phase: 'sent' }", "{ phase: 'idle' }")))
-  const mended = await faultline(['check', 'model.ts', '--workers', '1'], { cwd })
+  const mended = await reloading(['check', 'model.ts', '--workers', '1'], { cwd })
   expect(mended).toMatchObject({ code: 0, stdout: expect.stringContaining('no longer fails') })
 })

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { afterAll, beforeAll, expect, test } from 'vitest'
 import { type CheckOutput, contract, targetOf } from '../contract.js'
-import { type Ended, faultline, filesIn, folder, quickly } from '../run.js'
+import { type Ended, faultline, filesIn, folder, quickly, reloading } from '../run.js'
 
 /** Fails on one of many delivery orders: a few hundred runs find it, a single one does not. */
 const MODEL = `
@@ -67,7 +67,7 @@ test('a saved failure is reproduced even if the random runs miss it, and the rep
   const cwd = withFailures()
   const before = filesIn(cwd)
   const [text, json, without, single] = await Promise.all([
-    faultline(ONE, { cwd }),
+    quickly(ONE, { cwd }),
     quickly(`${ONE} --json`, { cwd }),
     quickly(`${ONE} --json --no-database`, { cwd }),
     quickly(`${ONE} --json --path 0`, { cwd }),
@@ -179,7 +179,7 @@ test('a failure found under larger fault budgets is kept; one that is now expect
   expect(savedOf(more)).toMatchObject([{ status: 'fails' }])
 
   change(cwd, lost, `${lost}, { refuted: { four: 'nobody sorts them' } }`)
-  const expected = await faultline([...run, '--faults', '{"loss":0}'], { cwd })
+  const expected = await reloading([...run, '--faults', '{"loss":0}'], { cwd })
   expect(savedOf(expected)).toMatchObject([{ status: 'expected' }])
   expect(entriesOf(cwd)).toEqual([])
 })
@@ -321,7 +321,7 @@ test('a failure past the horizon is retired once its fix is proved', async () =>
   const cwd = folder()
   const command = 'check model.ts --runs 20 --states 500 --workers 1 --json'
   writeFileSync(join(cwd, 'model.ts'), LEASE)
-  expect((await faultline(command, { cwd })).code).toBe(1)
+  expect((await reloading(command, { cwd })).code).toBe(1)
   change(cwd, 'state.until > 1', 'false')
-  expect(savedOf(await faultline(command, { cwd }))).toMatchObject([{ status: 'mended' }])
+  expect(savedOf(await reloading(command, { cwd }))).toMatchObject([{ status: 'mended' }])
 })

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { expectRefused, faultline, filesIn, folder, quickly, run } from '../run.js'
+import { expectRefused, faultline, filesIn, folder, quickly, reloading, run } from '../run.js'
 
 const BUG = 'check two-phase-commit/impatient-participant --bail --workers 1'
 
@@ -44,7 +44,7 @@ describe('a saved failure', () => {
 
   test('outlives a check that cannot search for it, and goes once a whole check passes', async () => {
     const cwd = projectWith(lease(1000))
-    const check = (flags = '') => faultline(`check model.ts --workers 1 ${flags}`, { cwd })
+    const check = (flags = '') => reloading(`check model.ts --workers 1 ${flags}`, { cwd })
     expect((await check()).code).toBe(1)
     const saved = savedIn(cwd)
     writeFileSync(join(cwd, 'model.ts'), lease(5000))

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { catalogue } from '../../../properties/index.js'
 import { listOptionsOf } from '../../../properties/kinds/name-lists/index.js'
-import { faultline, folder } from '../run.js'
+import { folder, quickly } from '../run.js'
 
 /** The sink counts every message, so the property holds unless more than two are sent. */
 function project(options: string, predicate = 'nodes.sink[0].n <= 2'): string {
@@ -34,7 +34,7 @@ const LISTS = {
   only: "{ only: ['few'] }",
 }
 const run = (command: string, messages: number, cwd: string) =>
-  faultline(`${command} model.ts --config {"messages":${messages}} --workers 1 --no-database`, { cwd })
+  quickly(`${command} model.ts --config {"messages":${messages}} --workers 1 --no-database`, { cwd })
 
 test.each(Object.entries(LISTS))(
   'a violation that the list in %s does not name is shown and unknown',

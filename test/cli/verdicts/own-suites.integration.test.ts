@@ -2,7 +2,7 @@
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { faultline, filesIn, fileWith, folder, quickly } from '../run.js'
+import { filesIn, fileWith, folder, quickly, reloading } from '../run.js'
 
 /** A node receives two messages, and a duplicate in `noisy`. */
 const source = ({ options = '{}', limit = 2, step = 'state.n + 1', head = '' } = {}): string => `${head}
@@ -58,7 +58,7 @@ describe('expectation', () => {
       code,
       stdout: expect.stringContaining(text),
     })
-    const { stdout } = await faultline('exhaust model.ts --config noisy --workers 1 --json', { cwd })
+    const { stdout } = await quickly('exhaust model.ts --config noisy --workers 1 --json', { cwd })
     expect(JSON.parse(stdout)).toMatchObject({ verdict: 'unknown', asExpected })
   })
 
@@ -73,7 +73,7 @@ describe('expectation', () => {
 test('a stored witness counts only while the model and the budgets confirm it', async () => {
   const options = expecting('noisy', 'violated')
   const cwd = project({ options })
-  const check = (flags = '') => faultline(`${CHECK} --config noisy --workers 1 ${flags}`, { cwd })
+  const check = (flags = '') => reloading(`${CHECK} --config noisy --workers 1 ${flags}`, { cwd })
   expect((await check()).stdout).not.toContain('stored run')
   expect((await check()).stdout).toMatch(/violated in a stored run, expected.*reached\n/s)
   expect((await check('--faults {"duplication":0}')).code).toBe(1)
@@ -89,7 +89,7 @@ test('a stored witness counts only while the model and the budgets confirm it', 
 
 test('a stored run is judged against the properties that must hold', async () => {
   const cwd = project({ options: expecting('noisy', 'violated') })
-  const check = (flags = '') => faultline(`${CHECK} --config noisy --workers 1${flags}`, { cwd })
+  const check = (flags = '') => reloading(`${CHECK} --config noisy --workers 1${flags}`, { cwd })
   await check()
   project({ options: `${expecting('noisy', 'violated')}), always('added', ({ nodes }) => nodes.sink[0].n < 3` }, cwd)
   expect((await check(' --depth 2 --quiet')).stdout).toMatch(/✗ added +always +violated in 4 steps \(in a stored run\)/)
@@ -107,8 +107,8 @@ test.each([
 
 test('the saved failure of a property that throws is kept, although a violation is permitted', async () => {
   const cwd = project({ options: expecting('noisy', 'may-be-violated'), limit: '2 || nodes.sink[1].n' as never })
-  await faultline(`${CHECK} --workers 1`, { cwd })
-  const again = await faultline(`${CHECK} --workers 1 --json`, { cwd })
+  await quickly(`${CHECK} --workers 1`, { cwd })
+  const again = await quickly(`${CHECK} --workers 1 --json`, { cwd })
   expect(again.code).toBe(1)
   expect(again.stdout).toMatch(/"status": ?"fails"/)
 })
@@ -117,8 +117,8 @@ test('a failure without a restart is kept by a check with one', async () => {
   const cwd = folder()
   const property = 'every participant that voted yes learns the decision'
   const command = [...'check two-phase-commit --runs 200 --guided 0 --workers 1 --property'.split(' '), property]
-  expect((await faultline([...command, '--faults', '{"restart":0}'], { cwd })).code).toBe(1)
-  expect((await faultline(command, { cwd })).stdout).toContain('it was found with fewer restarts')
+  expect((await quickly([...command, '--faults', '{"restart":0}'], { cwd })).code).toBe(1)
+  expect((await quickly(command, { cwd })).stdout).toContain('it was found with fewer restarts')
 })
 
 test('assertions are searched although every property is decided', async () => {

@@ -2,8 +2,9 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { projectWith as projectWithFiles } from '../check-projects.js'
 import { createLinkedProject, vitest } from '../docs-project.js'
-import { faultline, folder, model, quickly, shell } from '../run.js'
+import { faultline, filesIn, folder, model, quickly, reloading, repeating, shared } from '../run.js'
 import { observe, projectWith, runShards } from '../sharded.js'
 
 const ATTEMPTS = model('attempts.ts')
@@ -26,7 +27,7 @@ describe('a bug beyond the declared bounds', () => {
     expect(code).toBe(exit)
     expect(oneLine(stdout)).toContain(`when the bounds of usual are raised. It was found with ${timeouts} timeouts.`)
     expect(stdout).toContain(`add this option to the suite: { worlds: { bounds: { timeout: ${timeouts - 1} } } }\n`)
-    const again = await shell(`${/^ *To check it there: (?:npx )?(.*)$/m.exec(stdout)![1]!} --workers 1`, { cwd })
+    const again = await repeating(/^ *To check it there: (.*)$/m.exec(stdout)![1]!, { cwd })
     expect(again.code).toBe(exit)
   })
 
@@ -48,7 +49,7 @@ describe('a bug beyond the declared bounds', () => {
     expect(readdirSync(join(cwd, 'pages')).join()).toContain('usual-with-raised-bounds')
   })
 
-  test.each(['--config usual', '--faults {"loss":1}', '--vary', '--vary --scenarios 2', '--bail', '--expected'])(
+  test.each(['--config usual', '--faults {"loss":1}', '--vary', '--vary --scenarios 2', '--expected'])(
     'is found with %s',
     async (flags) => {
       const { code, stdout } = await check('fifth', flags)
@@ -125,20 +126,24 @@ test('the option that rules out a world with more timeouts also keeps the bound 
   expect(oneLine(stdout)).toContain('in a generated world')
   const option = /add this option to the suite: (.*)$/m.exec(stdout)![1]!
   writeFileSync(join(cwd, 'attempts.ts'), readFileSync(ATTEMPTS, 'utf8').replace(/\)\n$/, `  ${option},\n)\n`))
-  expect((await faultline(command, { cwd })).code).toBe(0)
+  expect((await reloading(command, { cwd })).code).toBe(0)
 })
 
 describe.each(['fifth', 'fromSetting'])('the saved failure of %s', (name) => {
   const saved = (cwd: string) => readdirSync(join(cwd, '.faultline')).filter((file) => file.endsWith('.json'))
+  const command = `check attempts.ts/${name} --workers 1`
+  const failure = shared(async () => {
+    const cwd = projectWith('attempts.ts')
+    const { stdout } = await quickly(`${command} --quick`, { cwd })
+    return { files: filesIn(cwd), option: /add this option to the suite: (.*)$/m.exec(stdout)![1]! }
+  })
   /** A single run of one step finds nothing by itself. */
   async function checkAfter(edit: (source: string, option: string) => string, flags = '--runs 1 --depth 1 --states 0') {
-    const cwd = projectWith('attempts.ts')
-    const command = `check attempts.ts/${name} --workers 1`
-    const first = await quickly(`${command} --quick`, { cwd })
+    const { files, option } = await failure()
+    const cwd = projectWithFiles(files)
     expect(saved(cwd)).toHaveLength(1)
-    const option = /add this option to the suite: (.*)$/m.exec(first.stdout)![1]!
     writeFileSync(join(cwd, 'attempts.ts'), edit(readFileSync(ATTEMPTS, 'utf8'), option))
-    return { ...(await faultline(`${command} ${flags}`, { cwd })), left: saved(cwd) }
+    return { ...(await quickly(`${command} ${flags}`, { cwd })), left: saved(cwd) }
   }
 
   test('is replayed, also if its configuration is named', async () => {

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { faultline, folder } from '../run.js'
+import { folder, reloading } from '../run.js'
 
 /** A lock server grants to one client at a time. `quorum` is right for three servers, and too small for two. */
 const locks = ({ quorum = '(servers + 1) >> 1', faulty = '' } = {}) => `
@@ -42,7 +42,7 @@ function project(text: string) {
   writeFileSync(join(cwd, 'locks.mjs'), text)
   return cwd
 }
-const check = (cwd: string, more = '') => faultline(`check locks.mjs --runs 200 --workers 1 ${more}`, { cwd })
+const check = (cwd: string, more = '') => reloading(`check locks.mjs --runs 200 --workers 1 ${more}`, { cwd })
 const savedTrace = (cwd: string) => {
   const file = readdirSync(join(cwd, '.faultline')).find((name) => name.endsWith('.json'))
   return JSON.parse(readFileSync(join(cwd, '.faultline', file!), 'utf8'))

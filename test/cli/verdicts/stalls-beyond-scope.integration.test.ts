@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { folder, model, quickly, shell } from '../run.js'
+import { folder, model, quickly, repeating } from '../run.js'
 
 const STALLS = model('stalls.ts')
 const oneLine = (text: string) => text.replaceAll(/\s+/g, ' ')
@@ -20,7 +20,7 @@ test.each([
   const { code, stdout } = await check(name, '--no-database', cwd)
   expect(oneLine(stdout)).toContain(sentence)
   expect(code).toBe(exit)
-  const again = await shell(`${/^ *To check it there: (?:npx )?(.*)$/m.exec(stdout)![1]!} --workers 1`, { cwd })
+  const again = await repeating(/^ *To check it there: (.*)$/m.exec(stdout)![1]!, { cwd })
   expect(again.code).toBe(exit)
 })
 

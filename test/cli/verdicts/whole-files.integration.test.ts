@@ -126,7 +126,7 @@ export const spins = suite(base, [always('small', ({ nodes }) => nodes.node[0].n
   const { code, stdout } = await faultline([
     'check',
     file,
-    ...'--runs 10 --workers 1 --no-database --time-limit 10s'.split(' '),
+    ...'--runs 10 --workers 1 --no-database --time-limit 5s'.split(' '),
   ])
   expect(stdout).toMatch(/\n {2}✓ ends +1 property proved/)
   expect(stdout).toMatch(/\n {2}\? never\s+unknown: .*time limit/)

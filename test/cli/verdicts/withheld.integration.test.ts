@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import type { CheckOutput } from '../../../api/index.js'
-import { faultline, folder, quickly } from '../run.js'
+import { folder, quickly, reloading } from '../run.js'
 
 /** Checks each version of a machine in turn, in one folder. Returns the saved failures that each check reported. */
 async function savedAfter(...versions: { readonly definition: string; readonly properties: string }[]) {
@@ -16,7 +16,7 @@ async function savedAfter(...versions: { readonly definition: string; readonly p
       const counter = machine({ name: 'counter', configs: { only: {} }, init: () => ({ n: 0 }), ${definition} })
       export const checks = machineSuite(counter, [${properties}])`
     writeFileSync(join(cwd, 'model.ts'), model)
-    const { stdout } = await faultline('check model.ts --runs 20 --states 100 --workers 1 --json', { cwd })
+    const { stdout } = await reloading('check model.ts --runs 20 --states 100 --workers 1 --json', { cwd })
     reported.push((JSON.parse(stdout) as CheckOutput).targets[0]!.saved?.[0])
   }
   return reported.slice(1)
@@ -56,7 +56,7 @@ test('runs that are too short to catch the planted bug of an edited copy do not 
   const model = join(cwd, 'copy/models/two-phase-commit/model.ts')
   writeFileSync(model, readFileSync(model, 'utf8').replace('state.decision ?? decision', 'state.decision || decision'))
   const bug = 'copy/two-phase-commit.check.ts/impatient-participant'
-  const { stdout } = await faultline(`check ${bug} --expected --runs 50 --depth 5 --states 0 --workers 1 --json`, {
+  const { stdout } = await quickly(`check ${bug} --expected --runs 50 --depth 5 --states 0 --workers 1 --json`, {
     cwd,
   })
   expect((JSON.parse(stdout) as CheckOutput).targets[0]!.properties).toContainEqual(

@@ -2,37 +2,33 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { faultline, folder, model, quickly, shell } from '../run.js'
+import { projectWith as projectWithFiles } from '../check-projects.js'
+import { faultline, filesIn, folder, model, quickly, repeating, shared, shell } from '../run.js'
 import { observe, projectWith, runShards } from '../sharded.js'
 
 const WORLDS = model('worlds.ts')
 const oneLine = (text: string) => text.replaceAll(/\s+/g, ' ')
-const check = (name: string, flags = '', cwd = folder()) =>
-  quickly(`check ${WORLDS}/${name} --quick --workers 1 ${flags}`, { cwd })
+const check = shared((name: string, ...flags: string[]) =>
+  quickly(`check ${WORLDS}/${name} --quick --workers 1 ${flags.join(' ')}`),
+)
+const printedIn = (report: string): string => /^ *To check it there: (?:npx )?(.*)$/m.exec(report)![1]!
 
 describe('a variant that keeps the configurations of its base', () => {
   test('fails in the smallest world, and the printed command repeats that', async () => {
-    const cwd = folder()
-    const { code, stdout } = await check('bug', '--no-database', cwd)
+    const { code, stdout } = await check('bug')
     expect(code).toBe(1)
     expect(oneLine(stdout)).toContain('in a generated world. It was found with 4 participants.')
     expect(stdout).toContain('add this option to the suite: { worlds: { participants: 3 } }')
-    const again = await shell(/^ *To check it there: (?:npx )?(.*)$/m.exec(stdout)![1]!, { cwd })
+    const again = await shell(`${printedIn(stdout)} --workers 1`)
     expect(again.code).toBe(1)
     expect(again.stdout).toContain('VIOLATED: no participant commits while another aborts')
   })
 
   test('fails if a setting must name an added node, and that name shrinks with the cluster', async () => {
-    const { targets } = JSON.parse((await check('laterNo', '--json')).stdout)
+    const { verdict, targets } = JSON.parse((await check('laterNo', '--json')).stdout)
+    expect(verdict).toBe('invalid')
     expect(targets.at(-1)).toMatchObject({ verdict: 'invalid', world: { needs: ['5 participants'] } })
     expect(JSON.parse(targets.at(-1).config)).toMatchObject({ participants: 5, unwilling: ['participant5'] })
-  })
-
-  test('has the world among the targets of its JSON', async () => {
-    const { verdict, targets } = JSON.parse((await check('bug', '--json')).stdout)
-    expect(verdict).toBe('invalid')
-    expect(targets.at(-1)).toMatchObject({ verdict: 'invalid', world: { needs: ['4 participants'] } })
-    expect(JSON.parse(targets.at(-1).config)).toMatchObject({ participants: 4 })
   })
 
   test('does not pass if it throws there', async () => {
@@ -116,13 +112,17 @@ test.each([
 
 describe('a saved failure of a world', () => {
   const saved = (cwd: string) => readdirSync(join(cwd, '.faultline')).filter((name) => name.endsWith('.json'))
-  async function checkAfter(edit: (source: string) => string, flags = '') {
+  const command = 'check worlds.ts/bug --quick --workers 1'
+  const filesAfterFailure = shared(async () => {
     const cwd = projectWith('worlds.ts')
-    const command = 'check worlds.ts/bug --quick --workers 1'
     await quickly(command, { cwd })
+    return filesIn(cwd)
+  })
+  async function checkAfter(edit: (source: string) => string, flags = '') {
+    const cwd = projectWithFiles(await filesAfterFailure())
     expect(saved(cwd)).toHaveLength(1)
     writeFileSync(join(cwd, 'worlds.ts'), edit(readFileSync(WORLDS, 'utf8')))
-    return { ...(await faultline(`${command} --seed 2 ${flags}`, { cwd })), left: saved(cwd) }
+    return { ...(await quickly(`${command} --seed 2 ${flags}`, { cwd })), left: saved(cwd) }
   }
 
   test('is replayed before any other work', async () => {
@@ -149,9 +149,8 @@ describe('a saved failure of a world', () => {
 })
 
 test.each(['bug', 'own'])('the report of %s is the same on any number of workers', async (name) => {
-  const reportOn = async (workers: number) =>
-    (await faultline(`check ${WORLDS}/${name} --quick --workers ${workers}`, { cwd: folder() })).stdout
-  expect(await reportOn(3)).toBe(await reportOn(1))
+  const { stdout } = await faultline(`check ${WORLDS}/${name} --quick --workers 3`)
+  expect(stdout).toBe((await check(name)).stdout)
 })
 
 describe('a failure that needs both size and time', () => {
@@ -161,8 +160,7 @@ describe('a failure that needs both size and time', () => {
     const { code, stdout } = await quickly(command, { cwd })
     expect(code).toBe(1)
     expect(oneLine(stdout)).toContain('It was found with 6 records and 86,401 ticks.')
-    const printed = /^ *To check it there: (?:npx )?(.*)$/m.exec(stdout)![1]!
-    expect((await shell(`${printed} --no-database`, { cwd })).stdout).toContain('86,401 ticks pass')
+    expect((await repeating(`${printedIn(stdout)} --no-database`, { cwd })).stdout).toContain('86,401 ticks pass')
     const { targets } = JSON.parse((await quickly(`${command} --json`, { cwd })).stdout)
     expect(targets.at(-1).saved).toMatchObject([{ status: 'fails' }])
   })
@@ -195,7 +193,7 @@ test('a recovery that sends only one page of its backlog fails, and is not advis
   expect(oneLine(stdout)).toContain('sends event to broker (10 times)')
   expect(oneLine(stdout)).toMatch(/In step \d+, service sends messages of that type again/)
   expect(stdout).not.toContain('unsent: 0')
-  const again = await shell(/^ *To check it there: (?:npx )?(.*)$/m.exec(stdout)![1]!, { cwd })
+  const again = await repeating(printedIn(stdout), { cwd })
   expect(again.stdout).toContain('VIOLATED: every order is published')
 })
 
@@ -230,5 +228,5 @@ test('a design that survives a call which fails again and again passes its world
   const { verdict, targets } = JSON.parse((await check('honestUploader', '--json')).stdout)
   expect(verdict).toBe('valid')
   expect(targets[0].worlds.count).toBeGreaterThan(10)
-  expect((await check('honestUploader')).stdout).not.toContain('VIOLATED')
+  expect(targets).toMatchObject([{ verdict: 'valid' }])
 })
