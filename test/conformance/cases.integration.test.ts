@@ -2,12 +2,12 @@
 import { chmodSync, cpSync, readdirSync, symlinkSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'vitest'
-import { faultline, folder, LONG } from '../cli/run.js'
+import { faultline, folder, LONG, quickly } from '../cli/run.js'
 import { type Case, findCases } from './cases.js'
 import { data } from './data.js'
 import { reportMissing } from './missing.js'
 
-/** These hold histories of a few lines that guard the verdicts of the checkers. */
+/** These hold histories of a few lines that guard the verdicts of the checkers. They need no process of their own. */
 const FOLDERS_IN_EVERY_RUN = ['checkers/inputs', 'counting/inputs']
 
 /** Variants that call their original handler, as most of a user's do, and a migration that must not reach the user's database. */
@@ -53,7 +53,7 @@ function copyCase(source: string, parent: string): string {
   // The data may be read-only, and a copy keeps its modes.
   for (const name of ['', ...readdirSync(cwd, { recursive: true, encoding: 'utf8' })]) chmodSync(join(cwd, name), 0o755)
   symlinkSync(at('../../node_modules'), join(cwd, 'node_modules'))
-  symlinkSync(at('../libraries/packages/node_modules'), join(parent, 'node_modules'))
+  symlinkSync(at('../../real-code/test/libraries/packages/node_modules'), join(parent, 'node_modules'))
   return cwd
 }
 
@@ -68,7 +68,8 @@ for (const each of cases) {
   test.concurrent(`${pathOf(each)}: ${command}`, options, async ({ expect, onTestFinished }) => {
     const cwd = copyCase(join(data, pathOf(each)), folder(onTestFinished))
     const line = /^(check|exhaust) /.test(command) ? `${command} --no-database` : command
-    const { code, stdout, stderr } = await faultline(line, { cwd, ...LONG })
+    const run = FOLDERS_IN_EVERY_RUN.includes(each.inputs) ? quickly : faultline
+    const { code, stdout, stderr } = await run(line, { cwd, ...LONG })
     expect(exitCodes, stdout + stderr).toContain(code)
     expect(stdout + stderr).toMatch(new RegExp(pattern, 's'))
   })
