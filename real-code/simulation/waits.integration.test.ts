@@ -22,7 +22,7 @@ const COUNTED = 'for (let i = 0; i < 300 && !(await isReady()); i++) await sleep
 
 test.each([
   ['a counter', COUNTED],
-  ['a countdown', 'for (let left = 1e6; left--; ) await sleep()'],
+  ['a countdown', 'for (let left = 300; left--; ) await sleep()'],
   ['nested counters', 'for (let i = 0; i < 100; i++) for (let j = 0; j < 3; j++) await sleep()'],
   ['recursion', 'const poll = async (n) => n === 500 || (await sleep(), poll(n + 1)); await poll(0)'],
   ['an interval', 'let n = 0; await new Promise((resolve) => setInterval(() => ++n === 300 && resolve(), 100))'],
@@ -32,7 +32,8 @@ test.each([
   ['a linked list', 'let at; for (let i = 0; i < 300; i++) at = { next: at }; while ((at = at.next)) await sleep()'],
   ['a chain of promises', 'await Array(300).fill().reduce((last) => last.then(() => sleep()), sleep())'],
   ['a list of delays in for await', 'for await (const ms of Array(300).fill(100)) await sleep(ms)'],
-  ['a Temporal value', "for (let t = new Temporal.PlainTime(); !t.equals('23:00'); t = t.add('PT1S')) await sleep()"],
+  ['a Temporal value', "for (let t = new Temporal.PlainTime(); !t.equals('00:05'); t = t.add('PT1S')) await sleep()"],
+  // Only this wait outlasts the check of progress, which makes it slow.
   ['chance', 'while (Math.random() > 1e-6) await sleep()'],
 ])('a wait that is bounded by %s is unknown', (_, body) => {
   expect(verdictOf(body)).toBe('unknown')

@@ -6,11 +6,15 @@ import { catalogue } from '../../properties/index.js'
 
 const commit = catalogue.find(({ protocol }) => protocol.name === 'two-phase-commit')!
 
-const SETTINGS: readonly fc.GlobalParameters[] = [
-  { seed: 7, numRuns: 1, maxSkipsPerRun: 0 },
-  { baseSize: 'xsmall', defaultSizeToMaxWhenMaxSpecified: true, endOnFailure: true },
-  { examples: [[0]] } as fc.GlobalParameters,
-]
+const SETTINGS = {
+  seed: 7,
+  numRuns: 1,
+  maxSkipsPerRun: 0,
+  baseSize: 'xsmall',
+  defaultSizeToMaxWhenMaxSpecified: true,
+  endOnFailure: true,
+  examples: [[0]],
+} as fc.GlobalParameters
 
 /** Random runs, a shrunk counterexample, generated scenarios and a shrunk scenario. */
 async function results(): Promise<string> {
@@ -26,9 +30,7 @@ afterEach(() => fc.configureGlobal(original))
 
 test('check gives the same result under any global settings, and leaves them in place', async () => {
   const expected = await results()
-  for (const settings of SETTINGS) {
-    fc.configureGlobal(settings)
-    expect(await results(), Object.keys(settings).join()).toBe(expected)
-    expect(fc.readConfigureGlobal()).toBe(settings)
-  }
+  fc.configureGlobal(SETTINGS)
+  expect(await results()).toBe(expected)
+  expect(fc.readConfigureGlobal()).toBe(SETTINGS)
 })

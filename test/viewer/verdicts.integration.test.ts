@@ -125,7 +125,7 @@ describe('branches', () => {
   })
 })
 
-test('the pages of a generated world say what it needs, and link to their index', async () => {
+test('the pages of a generated world say what it needs, and link to their index', { tags: ['long'] }, async () => {
   const cwd = folder()
   const { stdout } = await quickly(`check ${model('worlds.ts')}/ownVariant --quick --workers 1 --report pages`, { cwd })
   const needs = /in a generated world\. [^.]*5 requests\./.exec(oneLine(stdout))![0]
@@ -144,7 +144,7 @@ test('the pages of a generated world say what it needs, and link to their index'
   for (const text of [needs, '--config']) expect(await again.locator('.scope').textContent()).toContain(text)
 })
 
-test('a row names the message that it overtakes, even if that never arrives', async () => {
+test('a row names the message that it overtakes, even if that never arrives', { tags: ['long'] }, async () => {
   const cwd = folder()
   const target = 'quorum-store --config majority --property monotonic-reads'
   const { stdout } = await quickly(`check ${target} --quick --workers 1 --no-source --html page.html`, { cwd })

@@ -12,7 +12,7 @@ import { type AnyProperty, always, type Suite, sometimes, suite } from '../../..
 import type { Job } from '../../../runner/workers/messages.js'
 import { checkInProcess } from '../../../test/api/check-in-process.js'
 import { lastLineOf } from '../../../test/api/last-line.js'
-import { faultline, quickly } from '../../../test/cli/run.js'
+import { quickly, reloading } from '../../../test/cli/run.js'
 import { observe, projectWith, runShards } from '../../../test/cli/sharded.js'
 import { formatTrace, parseTrace, type Trace } from '../../../traces/index.js'
 import { type InitEvent, implemented, inProcess } from '../../implementation/index.js'
@@ -237,14 +237,14 @@ describe('the command line', () => {
 
   test('saves a failure with its stream, repeats it there, and removes it once it is fixed', async () => {
     const cwd = projectOf(UNLUCKY)
-    const { code, stdout, stderr } = await faultline('check app.check.js --workers 1', { cwd })
+    const { code, stdout, stderr } = await reloading('check app.check.js --workers 1', { cwd })
     expect([code, stdout]).toEqual([1, expect.stringMatching(/their stream,\s+number [1-9]/)])
     const file = /again: faultline replay (\S+)/.exec(stdout + stderr)![1]!
     expect(JSON.parse(readFileSync(join(cwd, file), 'utf8')).stream).toBeGreaterThan(0)
-    expect((await faultline(['replay', file], { cwd })).code).toBe(1)
-    expect((await faultline('check app.check.js --workers 1', { cwd })).stdout).toContain(`${file} still fails`)
+    expect((await quickly(['replay', file], { cwd })).code).toBe(1)
+    expect((await reloading('check app.check.js --workers 1', { cwd })).stdout).toContain(`${file} still fails`)
     write(cwd, "return Date.now() && 'good'")
-    const fixed = await faultline('check app.check.js --workers 1', { cwd })
+    const fixed = await reloading('check app.check.js --workers 1', { cwd })
     expect(fixed.stdout + fixed.stderr).toContain('no longer fails')
     expect(fixed.stdout).toContain('add clock: { horizon: 1, tickMs: 60_000 }')
     expect(fixed.stdout).not.toContain('other stream')

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { parse, stringify } from 'yaml'
 import { folder, quickly } from '../../../test/cli/run.js'
+import { oneIn, splitCases } from '../../../test/harness/long-cases.js'
 import type { AuditOutput } from '../../audit/command/result.js'
 
 function auditFolder(files: Readonly<Record<string, string>>, ...args: string[]) {
@@ -107,7 +108,8 @@ test('MariaDB is not told to install a plugin that it has built in', async () =>
   expect(stdout).not.toMatch(/INSTALL PLUGIN|plugin-load|performance_schema/)
 })
 
-test.each([
+/** A file, its text, a promise that it breaks, and a line of the advice. */
+const ADVICE = [
   [
     'compose.yml',
     service('postgres:16', 'command: postgres -c wal_level=replica'),
@@ -208,12 +210,16 @@ test.each([
     'no-loss',
     'spark.sql.catalog.a.lock-impl org.apache.iceberg.aws.dynamodb.DynamoDbLockManager',
   ],
-])('advice %# fits %s', async (file, text, promise, line) => {
-  const { stdout, stderr } = await auditFolder({ [file]: text }, '--require', promise)
-  expect(
-    stdout.split('\n').map((each) => each.trim()),
-    stdout + stderr,
-  ).toContain(line)
+] as const
+
+splitCases(ADVICE, oneIn(5), (cases) => {
+  test.each(cases)('advice %# fits %s', async (file, text, promise, line) => {
+    const { stdout, stderr } = await auditFolder({ [file]: text }, '--require', promise)
+    expect(
+      stdout.split('\n').map((each) => each.trim()),
+      stdout + stderr,
+    ).toContain(line)
+  })
 })
 
 test('a broker does not pass a promise that its controller breaks', async () => {

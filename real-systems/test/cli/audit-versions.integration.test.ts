@@ -1,6 +1,6 @@
 /** `audit` gives no verdict that depends on a version which the files do not state. */
 import { expect, test } from 'vitest'
-import { faultline, fileWith } from '../../../test/cli/run.js'
+import { fileWith, quickly } from '../../../test/cli/run.js'
 
 const compose = (image: string, path: string): string =>
   fileWith(
@@ -8,7 +8,7 @@ const compose = (image: string, path: string): string =>
     'compose.yml',
   )
 
-const audit = (...words: string[]) => faultline(['audit', ...words, '--require', 'survives-restart', '--workers', '1'])
+const audit = (...words: string[]) => quickly(['audit', ...words, '--require', 'survives-restart', '--workers', '1'])
 
 test.each([
   ['/var/lib/postgresql/data', 0],
@@ -44,7 +44,7 @@ test.each([
   async (system, old, recent, promise, name, text) => {
     const file = fileWith(`${text}\n`, name)
     const codeOf = async (target: string) =>
-      (await faultline(['audit', target, file, '--require', promise, '--quiet', '--workers', '1'])).code
+      (await quickly(['audit', target, file, '--require', promise, '--quiet', '--workers', '1'])).code
     expect([await codeOf(`${system}@${old}`), await codeOf(`${system}@${recent}`), await codeOf(system)]).toEqual([
       1, 0, 2,
     ])

@@ -74,7 +74,7 @@ test.each([
   await expectRefused(args, message)
 })
 
-test('a latency that counts other messages is marked, with the reason', async () => {
+test('a latency that counts other messages is marked, with the reason', { tags: ['long'] }, async () => {
   const { stdout } = await quickly('systems kubernetes --quiet')
   expect(stdout).toMatch(/\n {2}lease +no +no +n\/c +n\/c +8\*\n/)
   expect(stdout.replaceAll('\n', ' ')).toContain('is not comparable, because it counts')

@@ -55,7 +55,9 @@ test('prints and saves each counterexample while the runs continue, and only onc
   expect(again.stdout.match(/\(again, from /g)).toHaveLength(2)
 })
 
-test('prints the counterexample of a planted bug before the other properties are decided', async () => {
+test('prints the counterexample of a planted bug before the other properties are decided', {
+  tags: ['long'],
+}, async () => {
   const meanwhile = interruptAt(/^again: /m)
   const { code, stdout } = await faultline(`check two-phase-commit/impatient-participant ${ENDLESS}`, { meanwhile })
   expect(code).toBe(1)

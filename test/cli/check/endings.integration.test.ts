@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import type { TargetOutput } from '../../../runner/check/result.js'
-import { faultline, filesIn, fileWith, model, quickly } from '../run.js'
+import { faultline, filesIn, fileWith, model, quickly, reloading } from '../run.js'
 import { observe, projectWith, runShards } from '../sharded.js'
 
 const ROUNDS = model('rounds.ts')
@@ -42,7 +42,7 @@ describe('a broken contract', () => {
   test.each([`${LEMMA} --guided 0`, `${ROUNDS} --guided 0 --depth 8 --quiet`])(
     'gives the same report on any number of workers: %s',
     async (command) => {
-      const one = await faultline(`check ${command} --no-database --workers 1`)
+      const one = await quickly(`check ${command} --no-database --workers 1`)
       expect(one.stdout).toContain('the contract is violated, so')
       expect((await faultline(`check ${command} --no-database --workers 3`)).stdout).toBe(one.stdout)
     },
@@ -59,21 +59,22 @@ describe('a broken contract', () => {
   test('keeps the saved failures of the configurations that were not checked', async () => {
     const cwd = projectWith('lemma-first.ts')
     const failures = () => Object.keys(filesIn(cwd)).filter((name) => name.includes('keeps-its-limit'))
-    for (const config of ['slow', 'fast']) await faultline(`check lemma-first.ts/broken --config ${config}`, { cwd })
+    for (const config of ['slow', 'fast']) await quickly(`check lemma-first.ts/broken --config ${config}`, { cwd })
     const saved = failures()
     expect(saved).toHaveLength(2)
     // The failure of `slow` is now fixed, but only a check of that configuration may conclude that.
     const file = join(cwd, 'lemma-first.ts')
     writeFileSync(file, readFileSync(file, 'utf8').replace('< 2,', '< 9,').replace('limit: 4', 'limit: 6'))
-    const { stdout } = await faultline('check lemma-first.ts/broken --verbose', { cwd })
+    const { stdout } = await reloading('check lemma-first.ts/broken --verbose', { cwd })
     expect(flat(stdout)).toContain('the contract is violated, so 1 configuration was not checked: slow')
     expect(failures()).toEqual(saved)
   })
 
   test('ends a merge where it ends a single check', async () => {
-    const [cwd, command] = [projectWith('rounds.ts'), 'check rounds.ts --depth 8 --guided 0 --no-database']
+    const [cwd, command] = [projectWith('lemma-first.ts'), 'check lemma-first.ts --guided 0 --no-database']
     const { results } = await runShards(command, 2, cwd)
     const whole = await observe(`${command} --json`, cwd)
+    expect(whole.report.stdout).toMatch(/"cause": "skipped"|"endedByViolation": true/)
     expect((await observe(`merge ${results} --no-database --json`, cwd)).report).toEqual(whole.report)
   })
 })
@@ -103,7 +104,7 @@ test('a file that wraps a shipped planted bug gets a first search', async () => 
     const { variants } = catalogue.find(({ protocol }) => protocol.name === 'two-phase-commit')
     const bug = variants.find(({ protocol }) => protocol.variant === 'impatient-participant')
     export const checks = suite(bug.protocol, propertiesOf(twoPhaseCommit))`
-  const { code, stderr } = await faultline(['check', fileWith(source, 'bug.ts'), '--bail', '--verbose'])
+  const { code, stderr } = await quickly(['check', fileWith(source, 'bug.ts'), '--bail', '--verbose'])
   expect([code, stderr]).toEqual([1, expect.stringMatching(/the first search of .* ended as found/)])
 })
 

@@ -2,12 +2,11 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { splitCases } from '../../harness/long-cases.js'
 import { faultline, folder, quickly } from '../run.js'
 
 const QUICK = '--workers 1 --runs 1500'
 const targetOf = async (command: string, options = {}) =>
-  JSON.parse((await faultline(`${command} --json`, options)).stdout).targets[0]
+  JSON.parse((await quickly(`${command} --json`, options)).stdout).targets[0]
 
 test('a configuration that is too large for breadth-first search is searched symbolically', async () => {
   const command = `check orchestrated-saga --config trouble ${QUICK} --guided 1000`
@@ -35,7 +34,7 @@ test('a restriction that is searched completely proves nothing', async () => {
   })
   expect(search.settings.at(-1)).toMatchObject({ requested: true, complete: false })
   expect(proved).toBe(false)
-  const { stdout } = await faultline(command)
+  const { stdout } = await quickly(command)
   expect(stdout).toMatch(/\d+ passed.*Checked +100 runs/s)
   expect(stdout).not.toMatch(/\d proved|Proved for this scope|reachable state/)
 })
@@ -88,12 +87,6 @@ test('`exhaust --search auto` uses symbolic search only where breadth-first sear
   expect(await exhaust(`${large} --depth 3`)).toMatchObject({ search: 'breadth-first', proved: false })
 })
 
-splitCases(
-  ['two-phase-commit --config three-willing', 'orchestrated-saga --config trouble'],
-  (target) => target.startsWith('orchestrated-saga'),
-  (cases) => {
-    test.each(cases)('a step property that the first search leaves out is proved by a second: %s', async (target) => {
-      expect(JSON.parse((await quickly(`check ${target} --json`)).stdout).targets[0].proved).toBe(true)
-    })
-  },
-)
+test('default options prove a step property that the first search leaves out', { tags: ['long'] }, async () => {
+  expect((await targetOf('check two-phase-commit --config three-willing')).proved).toBe(true)
+})

@@ -55,7 +55,9 @@ test('configurations that have used their searches leave no share', { tags: ['lo
   expect(targets.at(-1)!.runs).toBe(20_000 / 4)
 })
 
-test('a report says when the runs were shared, with the command that gives all of them to one configuration', async () => {
+test('a report says when the runs were shared, with the command that gives all of them to one configuration', {
+  tags: ['long'],
+}, async () => {
   const flags = ['--states', '0', '--guided', '0', '--depth', '3', '--no-database']
   const { stdout } = await quickly(['check', `${MANY}/allOpen`, ...flags])
   expect(stdout.match(/passed \(5,000 runs\)/g)).toHaveLength(4)
@@ -74,7 +76,8 @@ test('an early error does not hide the violation of a configuration before it', 
 })
 
 test('a stop during the searches is stated in JSON', async () => {
-  const flags = '--runs 1 --states 0 --guided 1000000000 --time-limit 10s --json --no-database --config large0'
+  const flags =
+    '--runs 1 --states 0 --guided 1000000000 --time-limit 4s --workers 1 --json --no-database --config large0'
   const { stdout } = await faultline(`check ${MANY}/allOpen ${flags}`)
   expect(JSON.parse(stdout).targets).toMatchObject([{ stoppedEarly: true }])
 })
@@ -84,7 +87,7 @@ splitCases(
   (config) => config !== '',
   (cases) => {
     test.each(cases)('a stop during the searches is reported, also with --quiet: %s', async (config) => {
-      const flags = `--runs 1 --states 0 --guided 1000000000 --time-limit 10s --quiet --no-database ${config}`
+      const flags = `--runs 1 --states 0 --guided 1000000000 --time-limit 4s --workers 1 --quiet --no-database ${config}`
       const { stdout } = await faultline(`check ${MANY}/allOpen ${flags}`.trim())
       expect(stdout).toContain(' The check was stopped early.')
     })
@@ -92,7 +95,7 @@ splitCases(
 )
 
 test('the error of an early search does not hide a violation that later runs find', async () => {
-  const check = (flags: string) => faultline(`check ${model('stale-declaration.ts')} ${flags}`)
+  const check = (flags: string) => quickly(`check ${model('stale-declaration.ts')} ${flags}`)
   const [few, whole] = [await check('--runs 100 --no-database'), await check('--no-database')]
   expect([few.code, whole.code]).toEqual([254, 1])
   expect(whole.stdout).toContain('VIOLATED: no rare order')
@@ -145,9 +148,9 @@ test.each([
 test.each([SMALL, '--bail --no-database'])(
   'the report of check %s is the same on any number of workers',
   async (flags) => {
-    const [one, three] = [1, 3].map((workers) => faultline(`check ${FILE} ${flags} --workers ${workers}`))
-    expect((await one!).stdout).toContain('✗ Failed')
-    expect((await three!).stdout).toBe((await one!).stdout)
+    const { stdout } = await quickly(`check ${FILE} ${flags} --workers 1`)
+    expect(stdout).toContain('✗ Failed')
+    expect((await faultline(`check ${FILE} ${flags} --workers 3`)).stdout).toBe(stdout)
   },
   LONG.testMs,
 )

@@ -99,7 +99,7 @@ export const checks = suite(counter, [
   always('zero', ({ nodes }) => { nodes.server.forEach(({ count }) => { if (count > 0) return false }); return true }),
 ])`
   writeFileSync(join(cwd, 'model.ts'), model)
-  const { code, stdout } = await faultline('check model.ts --vary --scenarios 1 --runs 5 --workers 1', { cwd })
+  const { code, stdout } = await quickly('check model.ts --vary --scenarios 1 --runs 5 --workers 1', { cwd })
   expect(stdout).toContain('vacuous: a return inside .forEach')
   expect(code).toBe(2)
 })

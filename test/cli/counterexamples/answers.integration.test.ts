@@ -52,7 +52,7 @@ test('a model of a real system reports its settings under their real names', { t
   expect(stdout).toMatch(/^ {2}Settings: default\.replication\.factor=2, min\.insync\.replicas=1, acks=1,/m)
 })
 
-test('the two sides of a divergence are described differently', async () => {
+test('the two sides of a divergence are described differently', { tags: ['long'] }, async () => {
   const { stdout } = await quickly('check cassandra-store/no-grace --runs 20')
   const [, right, wrong] = /: cassandra-store (.*); the bug (.*?) See /.exec(flowed(stdout))!
   expect(right).toContain('tombstone')

@@ -137,7 +137,7 @@ describe('explain', () => {
     expect(suspects.filter(({ change, source }) => change && /isNewer|counter/.test(source))).toEqual([])
   })
 
-  test('survives changes that malform a history, or give a library an endless range', async () => {
+  test('survives changes that malform a history, or give a library an endless range', { tags: ['long'] }, async () => {
     const cwd = folder()
     const { stdout } = await quickly('check snapshot-isolation/forgets-readers --bail --no-database', { cwd })
     const command = /^lines to look at: (?:npx )?faultline (.*)/m.exec(stdout)![1]!

@@ -72,7 +72,7 @@ test.each([
   expect(texts.map((text) => text.includes(HINT))).toEqual([hasHint, hasHint])
 })
 
-test('a fenced sink is not told to keep the batch that it waits for', async () => {
+test('a fenced sink is not told to keep the batch that it waits for', { tags: ['long'] }, async () => {
   const { stdout } = await quickly('check upsert-sink --config fenced --quick --no-database', { cwd: projectWith({}) })
   expect(flowed(stdout)).toMatch(/VIOLATED: a row never goes back.*crashes/)
   expect(stdout).not.toContain('Hint: If')

@@ -92,7 +92,7 @@ test.skipIf(process.platform === 'win32').each(['--out cut.edn', '> cut.edn'])(
 test.skipIf(process.platform === 'win32')('a report goes through a link or a pipe, and replaces neither', async () => {
   const cwd = folder()
   writeFileSync(join(cwd, 'real.xml'), '')
-  const check = 'faultline check two-phase-commit --quick --workers 1 --junit'
+  const check = 'faultline check two-phase-commit --runs 5 --states 0 --property safety --workers 1 --junit'
   const script = `ln -s real.xml link; mkfifo pipe; cat pipe > piped.xml & ${check} pipe; wait; ${check} link; test -L link -a -p pipe`
   expect((await shell(script, { cwd })).code).toBe(0)
   for (const file of ['real.xml', 'piped.xml']) expect(readFileSync(join(cwd, file), 'utf8')).toContain('runs')

@@ -47,7 +47,7 @@ test('fails if an expected violation is not found', async () => {
   expect([1, 2]).toContain(code)
 })
 
-test('reports a folder that cannot be written', async () => {
+test('reports a folder that cannot be written', { tags: ['long'] }, async () => {
   const cwd = folder()
   writeFileSync(join(cwd, 'faultline-traces'), '')
   const { code, stderr } = await run(process.execPath, [START], { cwd })

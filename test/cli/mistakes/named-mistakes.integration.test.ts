@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest'
 import { type CheckOutput, check } from '../../../api/index.js'
 import { oneOf, variables } from '../../../kernel/machine/index.js'
 import { always, machineSuite } from '../../../properties/index.js'
-import { faultline, fileWith } from '../run.js'
+import { fileWith, quickly } from '../run.js'
 
 const LIBRARY = `export const Status = { reserved: 'reserved', reversed: 'reversed' }
 export const isRefunded = ({ status }) => status === 'refnuded'`
@@ -36,7 +36,7 @@ export const checks = machineSuite(booking, [${property}, always('other', ({ sea
 function run(command: string, source: string) {
   const cwd = dirname(fileWith(source, 'model.ts'))
   writeFileSync(join(cwd, 'library.ts'), LIBRARY)
-  return faultline(`${command} model.ts --workers 1 --no-database --json`, { cwd })
+  return quickly(`${command} model.ts --workers 1 --no-database --json`, { cwd })
 }
 
 const HOLDS = "always('p', ({ status }) => status !== 'reversed')"

@@ -149,10 +149,13 @@ test('--bounds refuses a fault', async () => {
   })
 })
 
-test('a passing quick check of Raft fits in 20 lines of 80 columns, and suggests a full check before a declared proof', async () => {
+test('a passing quick check of Raft fits in 20 lines of 80 columns, and suggests a full check', async () => {
   const { stdout } = await quickly('check raft --quick --no-color', { columns: 80 })
   expect(stdout.trimEnd().split('\n').length).toBeLessThanOrEqual(20)
   expect(suggested(stdout, 'a full check')).toContain('check raft --config three-nodes')
+})
+
+test('a verbose quick check of Raft suggests its declared proof', { tags: ['long'] }, async () => {
   const verbose = await quickly('check raft --quick --no-color --verbose')
   expect(await jsonOf(`${suggested(verbose.stdout, 'a proof')} --states 50`, project())).toMatchObject({
     exhaustive: { config: 'three-nodes' },

@@ -232,7 +232,7 @@ test('the names of nodes and messages, and readable tokens, stay visible', { tag
   expect(textIn('out').includes('id="model-gzip"')).toBe(true)
 })
 
-test('a page embeds a model that imports data only with --embed-data', async () => {
+test('a page embeds a model that imports data only with --embed-data', { tags: ['long'] }, async () => {
   const name = 'settings.json'
   const { run, textIn } = project(importing({ customers: ['Ada Lovelace'] }))
   expect((await run(`${CHECK} ${FILES}`, 1)).stderr.match(/written without the model.*--embed-data/g)).toHaveLength(1)

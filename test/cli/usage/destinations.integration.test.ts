@@ -32,6 +32,8 @@ const staleRead = (value: number): string =>
     .join('')
 
 const BUG = 'check two-phase-commit/impatient-participant --bail --no-database --workers 1'
+/** Most of the time for a page goes into its model, and what a page holds does not matter here. */
+const BARE = '--no-source'
 
 const flags = Object.values(COMMAND_GROUPS)
   .flat()
@@ -99,7 +101,7 @@ test.each([
 
 test('a command replaces empty files and its own outputs, but no output of another kind', async () => {
   const cwd = projectOf({ 'page.html': '', 'junit.xml': '' })
-  const command = `${BUG} --html page.html --junit junit.xml --report out --out out`
+  const command = `${BUG} --html page.html --junit junit.xml --report out --out out ${BARE}`
   expect((await quickly(command, { cwd })).code).toBe(1)
   const names = Object.keys(filesIn(cwd))
   expect((await quickly(command, { cwd })).code).toBe(1)
@@ -146,8 +148,8 @@ test('an export replaces no document that merely contains one, and no JSON that 
 
 test('files in a folder get other names than those of the user', async () => {
   const commands = [
-    `${BUG} --report out --out out`,
-    'exhaust two-phase-commit/impatient-participant --workers 1 --no-database --html out/index.html',
+    `${BUG} --report out --out out ${BARE}`,
+    `exhaust two-phase-commit/impatient-participant --workers 1 --no-database --html out/index.html ${BARE}`,
     'history h.jsonl --out out',
   ]
   const first = projectOf({ 'h.jsonl': staleRead(1) })
@@ -190,6 +192,6 @@ test('the library refuses to record over a recording before it loads the adapter
 test('a report does not replace another that the same check wrote through a link', async () => {
   const cwd = projectOf({})
   symlinkSync('report.xml', join(cwd, 'page.html'))
-  expect(await quickly(`${BUG} --junit report.xml --html page.html`, { cwd })).toMatchObject({ code: 254 })
+  expect(await quickly(`${BUG} --junit report.xml --html page.html ${BARE}`, { cwd })).toMatchObject({ code: 254 })
   expect(readFileSync(join(cwd, 'report.xml'), 'utf8')).toContain('<testsuites')
 })

@@ -70,7 +70,7 @@ test('a report names each violation and each expectation once', async () => {
   expect(stdout).not.toContain("write '', value ∅}, stored")
 })
 
-test('a quick check does not advise a setting that only its few runs support', async () => {
+test('a quick check does not advise a setting that only its few runs support', { tags: ['long'] }, async () => {
   const { stdout } = await quickly('check quorum-store --config weak --property writes-follow-reads --quick', {
     cwd: folder(),
   })
@@ -85,7 +85,9 @@ test('JSON names no strongest level if the check of one was cut short', async ()
   expect((await targetOf('check quorum-store --config abd')).strongestConsistency).toEqual(['linearizable'])
 })
 
-test('the page of a planted bug has one name for each property, and says which were cut short', async () => {
+test('the page of a planted bug has one name for each property, and says which were cut short', {
+  tags: ['long'],
+}, async () => {
   const cwd = folder()
   await quickly('check quorum-store/copies-in-memory --report .', { cwd })
   const [attention] = /Needs attention.*?<\/section>/s.exec(readFileSync(join(cwd, 'index.html'), 'utf8'))!

@@ -88,7 +88,9 @@ test('a model or a folder comes before a system of its name', async () => {
     expect((await quickly(command, { cwd })).stderr).toContain('in the folder hudi')
 })
 
-test('a pass of a shipped configuration points to the anomalies, in place of the next configuration', async () => {
+test('a pass of a shipped configuration points to the anomalies, in place of the next configuration', {
+  tags: ['long'],
+}, async () => {
   const report = async (words: string) => (await quickly(`check ${words} --quick --verbose`, { cwd: folder() })).stdout
   const sink = await report('cdc')
   expect(sink).toMatch(/^Next .*\n +what can go wrong in \d other configurations: .*faultline list upsert-sink$/m)

@@ -7,8 +7,8 @@ import { bugsCaughtAnyway } from '../../../properties/kinds/expectation.js'
 import type { TargetOutput } from '../../../runner/check/result.js'
 import { oneIn, splitCases } from '../../harness/long-cases.js'
 import { flowed } from '../../traces/flowed.js'
-import { REPOSITORY, tool } from '../docs-project.js'
-import { expectRefused, faultline, folder, LONG, quickly } from '../run.js'
+import { REPOSITORY, tool, vitest } from '../docs-project.js'
+import { expectRefused, folder, LONG, quickly } from '../run.js'
 
 async function copyOf(name: string): Promise<string> {
   const cwd = folder()
@@ -119,7 +119,7 @@ test('a violation that the suite of a copy does not declare fails', async () => 
   expect(code).toBe(1)
 })
 
-test('new fields and another layout are not the edit that a report names', async () => {
+test('new fields and another layout are not the edit that a report names', { tags: ['long'] }, async () => {
   const cwd = await copyOf('two-phase-commit')
   const file = join(cwd, 'models/two-phase-commit/model.ts')
   edit(
@@ -163,7 +163,8 @@ test(
   async () => {
     const cwd = await copyOf('two-phase-commit')
     edit(join(cwd, 'two-phase-commit.test.ts'), [/^testSuite\(\w+/m, '$&, { runs: 100 }'])
-    const { code, stdout } = await tool(cwd, 'vitest/vitest.mjs', ['run'])
+    // This configuration has passes and expected violations. The check script above covers the whole suite.
+    const { code, stdout } = await vitest(cwd, '-t', 'coordinator-lost')
     expect(stdout).toMatch(/Tests .*[0-9]+ passed/)
     expect(code).toBe(0)
   },
@@ -184,7 +185,7 @@ test('an edit of the copy is what gets checked', async () => {
   const cwd = await copyOf('two-phase-commit')
   const file = join(cwd, 'models/two-phase-commit/model.ts')
   writeFileSync(file, `${readFileSync(file, 'utf8')}\nthrow new Error('edited')\n`)
-  expect(await faultline('check . --workers 1', { cwd })).toMatchObject({
+  expect(await quickly('check . --workers 1', { cwd })).toMatchObject({
     code: 254,
     stderr: expect.stringContaining('edited'),
   })

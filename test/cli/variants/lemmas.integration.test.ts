@@ -7,7 +7,7 @@ import { twoPhaseCommit } from '../../../models/two-phase-commit/index.js'
 import { propertiesOf } from '../../../properties/index.js'
 import { flowed } from '../../traces/flowed.js'
 import { createProject, vitest } from '../docs-project.js'
-import { faultline, LONG, quickly } from '../run.js'
+import { LONG, quickly, reloading } from '../run.js'
 
 const PAGE = 'docs/guide/contracts.md'
 
@@ -26,46 +26,45 @@ test(
       'state.decision ? state : state.merge({ decision, vote: null })',
     )
     const flags = '--expected --quick --workers 1 --junit report.xml'
-    const failed = await faultline(`check ${suite} --config coordinator-lost ${flags}`, { cwd, ...LONG })
+    const failed = await quickly(`check ${suite} --config coordinator-lost ${flags}`, { cwd })
     expect(flowed(failed.stdout)).toMatch(/only lemmas are violated.* The contract passed/)
     expect(failed.code).toBe(1)
     expect(readFileSync(join(cwd, 'report.xml'), 'utf8')).toMatch(/violated lemma: .*waived: \{/s)
 
     replaceIn(join(cwd, suite), 'copiedFrom:', `${/waived: \{[^}]*\},/.exec(failed.stdout)![0]} $&`)
-    const passed = await faultline(`check ${suite} --config coordinator-lost ${flags}`, { cwd, ...LONG })
+    const passed = await reloading(`check ${suite} --config coordinator-lost ${flags}`, { cwd })
     expect(passed).toMatchObject({ code: 0, stdout: expect.stringContaining('2 waived lemmas') })
   },
   LONG.testMs,
 )
 
-test(
-  'the failing test of a lemma shows the waiver for all of them',
-  async () => {
-    const cwd = createProject(PAGE)
-    const names = [
-      'a vote is never changed',
-      'a commit needs the yes of every participant',
-      'no participant commits while another aborts',
-    ]
-    replaceIn(
-      join(cwd, 'tidy.ts'),
-      'propertiesOf(twoPhaseCommit)',
-      `propertiesOf(twoPhaseCommit, ...${JSON.stringify(names)})`,
-    )
-    writeFileSync(
-      join(cwd, 'tidy.test.ts'),
-      `import { testSuite } from 'faultline/vitest'
+test('the failing test of a lemma shows the waiver for all of them', {
+  tags: ['long'],
+  timeout: LONG.testMs,
+}, async () => {
+  const cwd = createProject(PAGE)
+  const names = [
+    'a vote is never changed',
+    'a commit needs the yes of every participant',
+    'no participant commits while another aborts',
+  ]
+  replaceIn(
+    join(cwd, 'tidy.ts'),
+    'propertiesOf(twoPhaseCommit)',
+    `propertiesOf(twoPhaseCommit, ...${JSON.stringify(names)})`,
+  )
+  writeFileSync(
+    join(cwd, 'tidy.test.ts'),
+    `import { testSuite } from 'faultline/vitest'
     import { checks } from './tidy.js'
     testSuite(checks, { runs: 20, states: 0, guided: 0 })`,
-    )
-    const { code, stdout, stderr } = await vitest(cwd, './tidy', '-t', 'one-unwilling: .a vote')
-    expect(`${stdout}${stderr}`).toMatch(
-      /only lemmas are violated: 2 of them.*'a commit needs the yes of every participant': /s,
-    )
-    expect(code).toBe(1)
-  },
-  LONG.testMs,
-)
+  )
+  const { code, stdout, stderr } = await vitest(cwd, './tidy', '-t', 'one-unwilling: .a vote')
+  expect(`${stdout}${stderr}`).toMatch(
+    /only lemmas are violated: 2 of them.*'a commit needs the yes of every participant': /s,
+  )
+  expect(code).toBe(1)
+})
 
 test(
   'a planted bug that an edit has made harmless is a remark',
@@ -78,10 +77,9 @@ test(
       "context.config.publishing === 'at once'",
       'events.length > 0',
     )
-    const { code, stdout } = await faultline(
-      'check copy/order-saga.check.ts/no-outbox --expected --quick --workers 1',
-      { cwd, ...LONG },
-    )
+    const { code, stdout } = await quickly('check copy/order-saga.check.ts/no-outbox --expected --quick --workers 1', {
+      cwd,
+    })
     expect(flowed(stdout)).toContain('no-outbox is no longer caught')
     expect(code).toBe(0)
   },
@@ -98,7 +96,7 @@ test(
     replaceIn(join(cwd, suite), "'abort').length === 0", "'abort').length >= 0")
     const expectUnknown = async (reason: string) => {
       const command = `check ${suite}/impatient-participant --expected --runs 100 --workers 1`
-      const { code, stdout } = await faultline(command, { cwd, ...LONG })
+      const { code, stdout } = await reloading(command, { cwd })
       expect(flowed(stdout)).toContain(reason)
       expect(code).toBe(2)
     }
@@ -144,7 +142,7 @@ test.each([
     await quickly('init copy --from two-phase-commit', { cwd })
     for (const [file, from, to] of edits) replaceIn(join(cwd, 'copy', file), from, to)
     const command = `check copy/two-phase-commit.check.ts/${bug} --expected --runs 100 --workers 1`
-    const { code, stdout } = await faultline(command, { cwd, ...LONG })
+    const { code, stdout } = await quickly(command, { cwd })
     expect(flowed(stdout)).toContain(reason)
     expect(code).toBe(2)
   },
@@ -162,7 +160,7 @@ test.each([
     replaceIn(join(cwd, 'copy', MODEL), 'state.decision ?? decision', 'state.decision || decision')
     const target = 'copy/two-phase-commit.check.ts/decision-not-logged'
     const command = `check ${target} --expected ${flags} --states 0 --guided 0 --workers 1`
-    const { code, stdout } = await faultline(command, { cwd, ...LONG })
+    const { code, stdout } = await quickly(command, { cwd })
     expect(flowed(stdout)).toContain(reason)
     expect(code).toBe(2)
   },
@@ -182,7 +180,7 @@ test(
       added.everyStep('grows', added.neverDecreases('replica', 'counter'), { lemma: true }),`
     const source = readFileSync(join(cwd, suite), 'utf8').replace(/suite\(\s*[\w.]+,\s*\[/, `$&${lemmas}`)
     writeFileSync(join(cwd, suite), `import * as added from 'faultline/properties'\n${source}`)
-    const { code, stdout, stderr } = await faultline(`exhaust ${suite} --workers 1`, { cwd, ...LONG })
+    const { code, stdout, stderr } = await quickly(`exhaust ${suite} --workers 1`, { cwd })
     expect(flowed(stdout), stderr).toMatch(/only lemmas are violated: 3 of them.* The contract passed. Proved/)
     expect(code).toBe(1)
   },

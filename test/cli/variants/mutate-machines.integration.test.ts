@@ -11,7 +11,7 @@ import {
   strongDoor,
   weakDoor,
 } from '../models/mutated-machines.js'
-import { faultline } from '../run.js'
+import { quickly } from '../run.js'
 
 const FILE = join(import.meta.dirname, '../models/mutated-machines.ts')
 
@@ -67,7 +67,7 @@ test('refuses a suite that fails without a mutant', async () => {
 })
 
 test('the report names the process, the step and the line of a survivor', async () => {
-  const { code, stdout } = await faultline(['mutate', `${FILE}/steadyRelay`, '--only', 'swap Mark', '--workers', '1'])
+  const { code, stdout } = await quickly(['mutate', `${FILE}/steadyRelay`, '--only', 'swap Mark', '--workers', '1'])
   expect(code).toBe(0)
   expect(stdout).toMatch(
     /relay\.Publish: swap Mark \(\S*mutated-machines\.ts:\d+\)\s+runs after Mark instead of before it/,

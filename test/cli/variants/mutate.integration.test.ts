@@ -5,10 +5,16 @@ import { expect, test } from 'vitest'
 import { mutate } from '../../../api/mutate.js'
 import type { MutateOutput } from '../../../runner/mutate/index.js'
 import { beating, calledAccepted, looping, padded, reviewed, uncalled, uncalledAccepted } from '../models/mutated.js'
-import { faultline, folder, LONG } from '../run.js'
+import { faultline, folder, LONG, quickly } from '../run.js'
 
 const FILE = join(import.meta.dirname, '../models/mutated.ts')
-const run = (suite: string, ...flags: string[]) => faultline(['mutate', `${FILE}/${suite}`, ...flags], LONG)
+
+/** Only a process of its own can stop a mutant that hangs. */
+const run = (suite: string, ...flags: string[]) =>
+  flags.includes('--mutant-time-limit')
+    ? faultline(['mutate', `${FILE}/${suite}`, ...flags], LONG)
+    : quickly(['mutate', `${FILE}/${suite}`, ...flags])
+
 async function strictly(suite: string, ...flags: string[]) {
   const { code, stdout, stderr } = await run(suite, '--strict', '--json', ...flags)
   expect(stdout, stderr).not.toBe('')
@@ -190,7 +196,7 @@ test.each([
   [[FILE], 'expected one suite in'],
   [['two-phase-commit/impatient-participant'], 'got the planted bug'],
 ])('refuses %j', async (words, message) => {
-  const { code, stderr } = await faultline(['mutate', ...words])
+  const { code, stderr } = await quickly(['mutate', ...words])
   expect([code, stderr]).toEqual([254, expect.stringContaining(message)])
 })
 

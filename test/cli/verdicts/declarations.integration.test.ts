@@ -169,7 +169,7 @@ describe('a warning names', () => {
     'it once in %s, which still passes',
     async (command) => {
       const text = `${BASE}\nconst proposal = suite(eager, [once])`
-      const { code, stdout } = await faultline(command, { cwd: project(text, { 'a.check.ts': text }) })
+      const { code, stdout } = await quickly(command, { cwd: project(text, { 'a.check.ts': text }) })
       expect(code).toBe(0)
       expect(stdout.match(/warning: .*\.ts:3: the suite of payments\/eager is not exported/g)).toHaveLength(1)
     },

@@ -113,12 +113,14 @@ test.each([
 describe('a saved failure of a world', () => {
   const saved = (cwd: string) => readdirSync(join(cwd, '.faultline')).filter((name) => name.endsWith('.json'))
   const command = 'check worlds.ts/bug --quick --workers 1'
+  /** The passes of the fixed and the limited design have tests of their own, with all budgets. */
+  const BRIEFLY = '--runs 10 --states 0 --guided 0'
   const filesAfterFailure = shared(async () => {
     const cwd = projectWith('worlds.ts')
     await quickly(command, { cwd })
     return filesIn(cwd)
   })
-  async function checkAfter(edit: (source: string) => string, flags = '') {
+  async function checkAfter(edit: (source: string) => string, flags = BRIEFLY) {
     const cwd = projectWithFiles(await filesAfterFailure())
     expect(saved(cwd)).toHaveLength(1)
     writeFileSync(join(cwd, 'worlds.ts'), edit(readFileSync(WORLDS, 'utf8')))
@@ -197,7 +199,9 @@ test('a recovery that sends only one page of its backlog fails, and is not advis
   expect(again.stdout).toContain('VIOLATED: every order is published')
 })
 
-test('the messages that one crash loses are folded, with the operations that sent them', async () => {
+test('the messages that one crash loses are folded, with the operations that sent them', {
+  tags: ['long'],
+}, async () => {
   const cwd = projectWith('outboxes.ts')
   const { stdout } = await quickly('check outboxes.ts/pageOfThirty --quick --workers 1 --no-database', { cwd })
   const drops = stdout.match(/LOST in the crash/g)!
@@ -208,9 +212,12 @@ test('the messages that one crash loses are folded, with the operations that sen
 test('a world fails with its counterexample although `fields` leaves out a field of the configuration', async () => {
   const cwd = projectWith('outboxes.ts')
   const file = join(cwd, 'outboxes.ts')
-  writeFileSync(file, readFileSync(file, 'utf8').replace('{ orders: 2 }', '{ orders: 2, region: 1 }'))
+  // A page of two orders gives a short counterexample, which is much cheaper to shrink.
+  const source = readFileSync(file, 'utf8').replace('pending.take(10)', 'pending.take(2)')
+  writeFileSync(file, source.replace('{ orders: 2 }', '{ orders: 2, region: 1 }'))
   const { stdout, stderr } = await quickly('check outboxes.ts/pageOfTen --quick --workers 1 --no-database', { cwd })
   expect(stderr).not.toContain('error:')
+  expect(oneLine(stdout)).toContain('in a generated world. It was found with 3 orders.')
   expect(stdout).toContain('VIOLATED: every order is published')
   const changed = await quickly(['check', 'outboxes.ts/pageOfTen', '--config', '{"region":2}'], { cwd })
   expect(changed.stderr).toContain("no field 'region'")

@@ -39,7 +39,9 @@ async function check({ background = 'select 1', operation = 'select 2' }) {
 
 const REFUSED = 'select pg_postmaster_start_time() as started'
 
-test('a refusal names its statement and its package, after only the steps that led to rest', async () => {
+test('a refusal names its statement and its package, after only the steps that led to rest', {
+  tags: ['long'],
+}, async () => {
   const { code, text } = await check({ background: REFUSED })
   expect(code, text).toBe(254)
   expect(text).toContain(`Statement: ${REFUSED} Sent by: app > janitor > pg-pool`)
