@@ -10,8 +10,6 @@ import { DESIGNS, type Design } from './corpus.js'
 
 const CORPUS = import.meta.dirname
 const TIMEOUT = { timeout: 2 * LONG.testMs }
-/** Its check takes more than twice as long in a process that has run the other designs. */
-const SLOW_IN_PROCESS = 'bug-crdt-yata-origin.diff'
 
 async function createProject({ file, family }: Design, context: TestContext) {
   const cwd = folder(context.onTestFinished)
@@ -26,8 +24,7 @@ async function createProject({ file, family }: Design, context: TestContext) {
     async check(...flags: string[]) {
       const command = ['check', suite, '--expected', '--workers', '1', '--no-database', ...flags]
       // The long tests need processes, to use several cores and to reload a suite that they have edited.
-      const needsProcess = context.task.tags?.includes('long') || file === SLOW_IN_PROCESS
-      const run = needsProcess ? faultline : quickly
+      const run = context.task.tags?.includes('long') ? faultline : quickly
       const { code, stdout, stderr } = await run(command, { cwd, ...LONG })
       return { code, report: stdout + stderr }
     },
