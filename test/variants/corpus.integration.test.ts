@@ -23,7 +23,9 @@ async function createProject({ file, family }: Design, context: TestContext) {
   return {
     async check(...flags: string[]) {
       const command = ['check', suite, '--expected', '--workers', '1', '--no-database', ...flags]
-      const { code, stdout, stderr } = await faultline(command, { cwd, ...LONG })
+      // The long tests need processes, to use several cores and to reload a suite that they have edited.
+      const run = context.task.tags?.includes('long') ? faultline : quickly
+      const { code, stdout, stderr } = await run(command, { cwd, ...LONG })
       return { code, report: stdout + stderr }
     },
     addOption(option: string) {
