@@ -13,7 +13,9 @@ export function slowestFilesText(times: readonly FileTime[], limit: number): str
   const slowest = times.toSorted((a, b) => b.seconds - a.seconds).slice(0, limit)
   const [part, whole] = [slowest, times].map((each) => Math.round(totalOf(each)))
   const rows = slowest.map(({ file, seconds }) => `${seconds.toFixed(1).padStart(8)} s  ${file}`)
-  return [`The ${slowest.length} slowest of ${times.length} test files took ${part} of ${whole} CPU s:`, ...rows].join('\n')
+  return [`The ${slowest.length} slowest of ${times.length} test files took ${part} of ${whole} CPU s:`, ...rows].join(
+    '\n',
+  )
 }
 
 const timeOf = (module: TestModule): FileTime => ({
