@@ -11,7 +11,7 @@ import { pollUntil } from '../servers/process.js'
 
 // The check runs in a worker thread, which only the build can start.
 const { recordAndCheck } = createRequire(import.meta.url)(
-  '../../dist/api/index.js',
+  '../../../dist/api/index.js',
 ) as typeof import('../../../api/index.js')
 
 const descendantsOf = (pid: number, all = listProcesses()): ProcessEntry[] =>
