@@ -3,7 +3,7 @@ import type { Reporter, TestModule } from 'vitest/node'
 
 export interface FileTime {
   readonly file: string
-  /** CPU time, with that of loading the file and of its child processes. */
+  /** CPU time spent loading and running the file, including its child processes. */
   readonly seconds: number
 }
 

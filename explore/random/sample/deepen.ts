@@ -35,7 +35,7 @@ const RUN_WORK_MAX = 50_000
 
 /** Makes the first runs of a depth. */
 class FirstRuns {
-  /** The size of the latest sample, which is smaller if its runs were costly. */
+  /** The number of runs in the latest sample. It is below `FIRST_RUNS` if they used up their allowance of work. */
   size = FIRST_RUNS
   #isTooCostly = false
 
