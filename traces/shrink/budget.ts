@@ -27,7 +27,7 @@ export const SHRINK_SHARES: ShrinkShares = {
 
 /** A handler takes about as long to build one outcome as a candidate takes for this many memoised steps. */
 export const WORK_PER_OUTCOME = 5
-/** A new draw of a machine's action is a guarded call. */
+/** A draw costs this much because it calls the machine's action under all guards. */
 const WORK_PER_DRAW = 80 * WORK_PER_OUTCOME
 /** This is less than a unit of extra work takes, since a short counterexample is worth more than the same time in runs. */
 const WORK_PER_EXTRA = 20
