@@ -28,6 +28,7 @@ export const isGuidedNotable = ({ guided, properties }: TargetOutcome, context: 
     properties.some((property) => property.guided !== undefined && property.verdict === 'invalid'))
 
 function summaryText({ steps, rollouts, searches, cells, reason }: GuidedOutput): string {
+  if (steps === 0 && reason !== undefined) return `not begun: ${reason}`
   const work = `${count(steps, 'step')} in ${count(rollouts, 'rollout')}`
   const split = searches > 1 ? ` of ${withCommas(searches)} searches` : ''
   const coverage = `${cells.estimate ? 'about ' : ''}${count(cells.distinct, 'coverage cell')}`

@@ -3,7 +3,7 @@
  * takes the first that changes the state. Each listed action is then as likely as if all had been listed.
  */
 import { type ChosenEvent, EVENT, eventOf, operandOf, type Run } from '../../kernel/index.js'
-import { ORDINARY_TRIES_MAX, WATCHED_ACTIONS_STRIDE } from '../../kernel/run/extra-work/index.js'
+import { isWatchedStep, type TriedCall } from '../../kernel/run/extra-work/index.js'
 import { drawSeed, LISTED, listAlternatives } from '../../kernel/system/draws/index.js'
 import type { RandomSource } from './schedulers/index.js'
 import { pick } from './schedulers/scheduler.js'
@@ -42,7 +42,8 @@ export class LazyStepper {
       group.untried = group.events.length
       total += group.untried * group.weight
     }
-    for (let tries = 1; total > 0; tries++) {
+    const calls = isWatchedStep(this.run.length) ? this.#watchStep() : undefined
+    while (total > 0) {
       let drawn = this.random.nextInt(0, total - 1)
       let group = this.#groups[0]!
       for (let i = 1; drawn >= group.untried * group.weight; i++) {
@@ -53,8 +54,8 @@ export class LazyStepper {
       const at = Math.floor(drawn / weight)
       const event = events[at]!
       const alternative = this.#try(event)
+      calls?.push(this.run.system.native!.triedCall(this.run.last[0]!, operandOf(event)))
       if (alternative !== undefined) return { event, alternative }
-      if (tries > ORDINARY_TRIES_MAX && operandOf(event) % WATCHED_ACTIONS_STRIDE === 0) this.#noteDisabled(event)
       events[at] = events[--group.untried]!
       events[group.untried] = event
       total -= weight
@@ -70,10 +71,13 @@ export class LazyStepper {
     return count > 1 ? this.random.nextInt(0, count - 1) : 0
   }
 
-  #noteDisabled(event: number): void {
+  /** Returns the list for the calls of the next step. */
+  #watchStep(): TriedCall[] {
     const { run } = this
-    run.disabledCalls ??= []
-    run.disabledCalls.push(run.system.native!.keyOfCall(run.last[0]!, operandOf(event)))
+    const calls: TriedCall[] = []
+    run.watchedSteps ??= []
+    run.watchedSteps.push({ local: run.last[0]!, calls })
+    return calls
   }
 
   /** Draws can miss the few options that a guard accepts. So before a run ends, all outcomes are examined, where they can be listed. */

@@ -129,9 +129,9 @@ export class ActionResults {
     return this.#listed.find(action, state)
   }
 
-  /** The codes that an action has read, if it is known to be listed. */
-  listedReads(action: number, state: MachineState): number[] | undefined {
-    return this.#listed.pathOf(action, state)
+  /** The codes that an action has read, up to its first choice. It must just have been tried in this state. */
+  firstReads(action: number, state: MachineState): number[] | undefined {
+    return this.#listed.pathOf(action, state) ?? this.#draws.firstReads(action, state)
   }
 
   isKnownListed(action: number, state: MachineState): boolean {

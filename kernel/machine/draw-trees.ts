@@ -69,9 +69,17 @@ export class DrawTrees {
     return undefined
   }
 
-  /** Returns `false` if the call contradicts an earlier one, which means that the action is impure. */
+  /** The codes that the action reads before its first choice, if they are known. */
+  firstReads(action: number, state: MachineState): number[] | undefined {
+    return this.#trees.pathOf(action, state)
+  }
+
+  /**
+   * Returns `false` if the call contradicts an earlier one, which means that the action is impure. The first choice is learnt from every
+   * call, so that `firstReads` after a draw does not depend on the earlier ones.
+   */
   learn(action: number, state: MachineState, call: DrawnCall): boolean {
-    if (!isLikelyRepeated(call)) return true
+    const isKept = isLikelyRepeated(call)
     if (this.#leaves.length >= LEAVES_MAX) this.clear()
     const { picks, read, readBefore, writes, width } = call
     let [tree, from] = [action, 0]
@@ -81,6 +89,7 @@ export class DrawTrees {
         this.#leafAt(tree, state) ??
         this.#add(tree, state, read.slice(from, readBefore[i]), { label, options: { length }, trees: [] })
       if (choice === undefined || !('trees' in choice) || choice.options.length !== length) return false
+      if (!isKept) return true
       choice.trees[index] ??= this.#trees.addTree()
       tree = choice.trees[index]
       from = readBefore[i]!

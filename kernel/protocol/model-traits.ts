@@ -31,8 +31,6 @@ export interface ModelTraits<Protocol, System> {
   readonly hasFaults: boolean
   /** Whether messages in flight are part of the state. Those of a machine only stand for its actions. */
   readonly hasNetwork: boolean
-  /** About how many calls of the model a guided step makes for one of a random run. It calls all enabled actions of a machine. */
-  readonly callsPerGuidedStep: number
   /** @internal Whether a state whose steps are cached costs less than a tenth of one step of a random run. */
   readonly hasCheapStates: boolean
   /** Whether a suite can declare planted bugs and remedies. */

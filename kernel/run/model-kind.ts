@@ -50,7 +50,6 @@ export const PROTOCOL_KIND: ModelKind = {
   },
   hasFaults: true,
   hasNetwork: true,
-  callsPerGuidedStep: 1,
   hasCheapStates: false,
   hasVariants: true,
   labelsAlternatives: true,

@@ -2,6 +2,7 @@
  * The work that the size of a new value adds to a step, in units of extra work (see `kernel/run/extra-work/meter.ts`). A new value is hashed,
  * normalised and read in time linear in its size. The parts of a value are measured separately.
  */
+import { isCollection, isKeyed, isRecord } from 'immutable'
 
 /** Every budget allows for a new value of this size at every step. */
 const SMALL_MAX = { elements: 32, characters: 1_024 }
@@ -17,3 +18,33 @@ export const workOfText = ({ length }: string): number =>
 
 export const workOfCollection = (size: number, hasObjectKeys: boolean): number =>
   Math.max(0, size - SMALL_MAX.elements) / (hasObjectKeys ? PER_UNIT.objectKeys : PER_UNIT.elements)
+
+const elementCounts = new WeakMap<object, number>()
+
+/** The number of elements in all collections of a value, however deep they are. */
+export function elementsOf(value: unknown): number {
+  if (typeof value !== 'object' || value === null) return 0
+  return elementCounts.getOrInsertComputed(value, countElements)
+}
+
+function countElements(value: object): number {
+  let inner = 0
+  if (isCollection(value)) {
+    const hasKeys = isKeyed(value)
+    const size = value.forEach((part, key) => {
+      inner += elementsOf(part) + (hasKeys ? elementsOf(key) : 0)
+    })
+    return size + inner
+  }
+  for (const part of Object.values(isRecord(value) ? value.toObject() : value)) inner += elementsOf(part)
+  return Array.isArray(value) ? value.length + inner : inner
+}
+
+/** A search allows for calls that read this many elements, and each further `perState` cost as much as one of its states. */
+const READ_ELEMENTS = { ordinaryMax: 128, perState: 16 }
+
+/** The work that a call adds to a search, in states, if it is given these values. It may read all of them. */
+export function workOfReading(values: readonly unknown[]): number {
+  const elements = values.reduce((sum: number, value) => sum + elementsOf(value), 0)
+  return Math.max(0, elements - READ_ELEMENTS.ordinaryMax) / READ_ELEMENTS.perState
+}

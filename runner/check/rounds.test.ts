@@ -52,15 +52,20 @@ test('long runs count as several, only in a small share and down to its minimum'
 })
 
 test('extra work lowers the runs and the guided steps, unless a flag gave them', () => {
-  const limitsAt = (perRun: number, flags = {}, lacksAnswer = false, callsPerGuidedStep = 1) => {
-    const made = { runs: 100, steps: 100 * 50, extraWork: { ...NO_EXTRA_WORK, values: 100 * perRun } }
-    const { runs, guided } = withAffordableWork({ ...planOf(flags), lacksAnswer }, made, callsPerGuidedStep)
+  const limitsAt = (perRun: number, flags = {}, lacksAnswer = false, guidedFactor = 1) => {
+    const made = {
+      runs: 100,
+      steps: 100 * 50,
+      extraWork: { ...NO_EXTRA_WORK, values: 100 * perRun },
+      guidedWork: 100 * perRun * guidedFactor,
+    }
+    const { runs, guided } = withAffordableWork({ ...planOf(flags), lacksAnswer }, made)
     return [runs, guided?.steps]
   }
-  expect(limitsAt(32)).toEqual([10_000, 300_000])
-  expect(limitsAt(200)).toEqual([1_600, 80_000])
-  expect(limitsAt(200, {}, true)).toEqual([6_400, 80_000])
-  expect(limitsAt(200, {}, false, 4)).toEqual([1_600, 20_000])
+  expect(limitsAt(12)).toEqual([10_000, 300_000])
+  expect(limitsAt(200)).toEqual([600, 21_429])
+  expect(limitsAt(200, {}, true)).toEqual([2_400, 21_429])
+  expect(limitsAt(200, {}, false, 4)).toEqual([600, 5_358])
   expect(limitsAt(100_000)).toEqual([100, 0])
   expect(limitsAt(200, { runs: 10_000, guided: 50_000 })).toEqual([10_000, 50_000])
 })

@@ -4,6 +4,7 @@
  * one whose states grow at every step would take hours.
  */
 import { allowanceOfSteps, type ExtraWork, totalOf } from '../../kernel/run/extra-work/index.js'
+import { totalStepsOf } from './guided/plan.js'
 import { BATCH_RUNS, runAllowanceOf } from './phases/runs.js'
 import type { SamplingPlan } from './sampling-plan.js'
 
@@ -25,35 +26,31 @@ interface MadeRuns {
   readonly runs: number
   readonly steps: number
   readonly extraWork: ExtraWork
+  readonly guidedWork: number
 }
 
 /**
  * Lowers the runs and the guided steps that no flag gave to what their allowances pay for, at the rate of the runs that have been made.
  * Returns the same plan if they pay for all. A guided search cannot use a meter of its own, since it may replace its system at any time.
  */
-export function withAffordableWork<Plan extends SamplingPlan>(
-  plan: Plan,
-  made: MadeRuns,
-  callsPerGuidedStep = 1,
-): Plan {
-  const { guided } = plan
-  const work = totalOf(made.extraWork)
-  if (work === 0) return plan
-  const runs = Math.min(
-    plan.runs,
-    Math.max(made.runs, Math.floor((runAllowanceOf(plan, plan.runs) * made.runs) / work)),
-  )
-  // Guided search counts the outcomes of wide calls among its steps.
-  const perStep = (callsPerGuidedStep * (work - made.extraWork.outcomes)) / made.steps
-  const part = guided?.isRequested === false ? allowanceOfSteps(guided.steps) / (perStep * guided.steps) : 1
-  if (part >= 1 || guided?.steps === 0) return runs === plan.runs ? plan : { ...plan, runs }
+export function withAffordableWork<Plan extends SamplingPlan>(plan: Plan, made: MadeRuns): Plan {
+  const [runs, guided] = [affordableRuns(plan, made), affordableGuided(plan, made)]
+  return runs === plan.runs && guided === plan.guided ? plan : { ...plan, runs, guided }
+}
+
+function affordableRuns(plan: SamplingPlan, { runs, extraWork }: MadeRuns): number {
+  const work = totalOf(extraWork)
+  if (work === 0) return plan.runs
+  return Math.min(plan.runs, Math.max(runs, Math.floor((runAllowanceOf(plan, plan.runs) * runs) / work)))
+}
+
+function affordableGuided({ guided, depth }: SamplingPlan, made: MadeRuns): SamplingPlan['guided'] {
+  if (guided === undefined || guided.isRequested || guided.steps === 0 || made.guidedWork === 0) return guided
+  const part = (allowanceOfSteps(guided.steps) * made.steps) / (made.guidedWork * totalStepsOf(guided))
+  if (part >= 1) return guided
   // A search finishes the rollout that it has begun, so it gets no steps unless they pay for the longest one.
-  const fewer = (steps = 0): number => (steps * part < plan.depth ? 0 : Math.ceil(steps * part))
-  return {
-    ...plan,
-    runs,
-    guided: { ...guided, steps: fewer(guided!.steps), furtherSteps: fewer(guided!.furtherSteps) },
-  }
+  const fewer = (steps = 0): number => (steps * part < depth ? 0 : Math.ceil(steps * part))
+  return { ...guided, steps: fewer(guided.steps), furtherSteps: fewer(guided.furtherSteps) }
 }
 
 /** Larger numbers become whole batches, because the shards after the first have logged only whole batches for a merge to reuse. */

@@ -67,7 +67,8 @@ const withPolicy = variant(five, 'policy', (original) => ({
   },
 }))
 
-export const elections = suite(withPolicy, propertiesOf(raft, 'election safety'))
+// Three votes are no majority of the six servers that a generated world may have.
+export const elections = suite(withPolicy, propertiesOf(raft, 'election safety'), { worlds: { servers: 5 } })
 `
 
 const LIMITS = { runs: 300, states: 2000 }

@@ -70,6 +70,46 @@ export const wideMachine = (outcomes: number): AnyProtocol =>
     }),
   )
 
+/** Each step changes a small value to one of two others, beside a table that it leaves alone. With a `period`, the states repeat. */
+export const tableWriter = (rows: number, period = Infinity): AnyProtocol =>
+  writerOf((state) =>
+    ['a', 'b'].map((letter) => ({
+      state: state.merge({
+        steps: state.steps % period,
+        text: period < Infinity ? letter : (letter + state.text).slice(0, 40),
+        log: Range(0, rows).toList(),
+      }),
+    })),
+  )
+
+/** All actions are enabled in every state, so a random step calls one of them and a guided step calls them all. */
+export const busyMachine = (actions: number): AnyProtocol =>
+  protocolOf(
+    counting.machine({
+      ...start,
+      actions: () => ({
+        Add: counting.forSome(range(1, actions), (i) => ({ count }) => ({ count: count + i })),
+      }),
+    }),
+  )
+
+/** Each action chooses, but reads only a variable that has two values, while another one never repeats. */
+export const choosingMachine = (actions: number): AnyProtocol =>
+  protocolOf(
+    counting.machine({
+      ...start,
+      actions: () => ({
+        Count: ({ count }) => ({ count: 2 * count + choose('bit', [0, 1]) }),
+        Turn: counting.forSome(
+          range(1, actions),
+          () =>
+            ({ isOpen }) =>
+              choose('turns', [true, false]) && { isOpen: !isOpen },
+        ),
+      }),
+    }),
+  )
+
 /** Only one action is ever enabled. The guards of the others read the given variable, of which only `count` changes. */
 export const waitingMachine = (disabled: number, guard: 'count' | 'isOpen'): AnyProtocol =>
   protocolOf(

@@ -8,8 +8,17 @@ import {
   isStepProperty,
   type PropertyJudgedOn,
 } from '../../../kernel/base/property-kinds/index.js'
-import { type AnyView, isQuiescent, ModelError, mayBeQuiescent, protocolName, viewOf } from '../../../kernel/index.js'
+import {
+  type AnyView,
+  isQuiescent,
+  ModelError,
+  mayBeQuiescent,
+  protocolName,
+  type State,
+  viewOf,
+} from '../../../kernel/index.js'
 import { WAITS_PAST_HORIZON } from '../../../kernel/internal.js'
+import { workOfReading } from '../../../kernel/run/extra-work/index.js'
 import { NETWORK_BIT } from '../../../kernel/system/index.js'
 import type { AnyProperty } from '../../../properties/kinds/index.js'
 import type { ClusterRowModel } from '../../engine/cluster/model.js'
@@ -35,6 +44,8 @@ const NETWORK = -1
 export class ClusterMonitor extends PropertyMonitor<AnyProperty> {
   readonly #vacuity: VacuityDetector
   readonly #networkReaders = new Set<AnyProperty>()
+  /** The work of evaluating properties on large node states, in states of the search. */
+  readingWork = 0
   /** Number of quiescent states. Counted only if there is a `finally` property. */
   quiescentStates = 0
   /** Indices of the states that only timers or recoveries keep from being quiescent. Collected likewise. */
@@ -136,8 +147,17 @@ export class ClusterMonitor extends PropertyMonitor<AnyProperty> {
       view ??= viewOf(judge.system, state, (slot) => slots.add(slot))
       const answer = compute(view)
       if (slots.has(NETWORK)) this.#networkReaders.add(property)
+      this.#payForReading(state, slots)
       return { answer, read: [...slots].flatMap((slot) => model.readsOf(slot)) }
     }
+  }
+
+  #payForReading(state: State, slots: ReadonlySet<number>): void {
+    const { cluster, locals } = this.judge.system
+    // Most protocols have no large value, and their calls need no further look.
+    if (locals.parts.sizeWork === 0) return
+    const nodes = [...slots].filter((slot) => slot >= 0 && slot < cluster.nodes.length)
+    this.readingWork += workOfReading(nodes.map((node) => locals.stateOf(state[node]!)))
   }
 
   #historyFunction(

@@ -151,6 +151,9 @@ describe('a constraint', () => {
 
   test('is rejected if it is not boolean, or excludes all initial states', () => {
     expect(() => counting(() => () => undefined)).toThrow('counting: constraint: expected true or false, got undefined')
+    expect(() => counting(() => false)).toThrow(
+      /expected a function of the configuration that returns a predicate.*returned false/,
+    )
     expect(() => counting(() => () => false)).toThrow('expected an initial state that satisfies the constraint')
   })
 

@@ -141,7 +141,7 @@ export class ProtocolInstance implements ModelInstance {
   }
 
   countValueWork(): number {
-    return this.rows.system.locals.parts.sizeWork
+    return this.rows.system.locals.parts.sizeWork + this.monitor.readingWork
   }
 
   countInFlightMax(): number {

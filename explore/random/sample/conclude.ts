@@ -20,6 +20,8 @@ export class PropertyFindings {
   extraWork = NO_EXTRA_WORK
   /** @internal */
   lateWork = 0
+  /** @internal */
+  guidedWork = 0
   handlerCalls = 0
   lookups = 0
 
@@ -32,6 +34,7 @@ export class PropertyFindings {
     this.runs += batch.runs
     this.steps += batch.steps
     if (batch.extraWork !== undefined) this.extraWork = addExtraWork(this.extraWork, batch.extraWork)
+    this.guidedWork += batch.guidedWork ?? 0
     this.lateWork += batch.lateWork ?? 0
     this.handlerCalls += batch.handlerCalls
     this.lookups += batch.lookups

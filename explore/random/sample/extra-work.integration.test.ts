@@ -4,7 +4,16 @@ import { describe, expect, test, vi } from 'vitest'
 import type { AnyProtocol } from '../../../kernel/index.js'
 import { type ExtraWork, NO_EXTRA_WORK } from '../../../kernel/run/extra-work/index.js'
 import { finallyHolds } from '../../../properties/kinds/index.js'
-import { loggingMachine, loggingWriter, waitingMachine, wideMachine, writerOf } from '../../../test/protocols/costly.js'
+import {
+  busyMachine,
+  choosingMachine,
+  loggingMachine,
+  loggingWriter,
+  tableWriter,
+  waitingMachine,
+  wideMachine,
+  writerOf,
+} from '../../../test/protocols/costly.js'
 import { deepen } from './deepen.js'
 import { Sampler } from './sampler.js'
 
@@ -17,8 +26,8 @@ describe.each<[string, AnyProtocol]>([
 ])('the log of %s', (_, model) => {
   test('counts once it is large, and only once if all runs make the same', () => {
     const sampler = new Sampler(model, [])
-    const work = [32, 34, 34, 32].map((depth) => batchOf(sampler, depth).extraWork?.values)
-    expect(work).toEqual([undefined, (1 + 2) / 4, (1 + 2) / 4, undefined])
+    const work = [32, 34, 34, 32].map((depth) => batchOf(sampler, depth).extraWork?.values ?? 0)
+    expect(work).toEqual([0, (1 + 2) / 4, (1 + 2) / 4, 0])
   })
 })
 
@@ -35,33 +44,54 @@ describe.each<[string, keyof ExtraWork, AnyProtocol, AnyProtocol]>([
   ['large messages', 'values', sender(40), sender(30)],
   ['wide choices', 'outcomes', wideWriter(64), wideWriter(63)],
   ['wide actions', 'outcomes', wideMachine(64), wideMachine(63)],
-  ['disabled actions', 'calls', waitingMachine(200, 'count'), waitingMachine(60, 'count')],
+  ['disabled actions', 'calls', waitingMachine(200, 'count'), choosingMachine(8)],
+  ['calls that read a large state', 'calls', tableWriter(32 * 4), tableWriter(32)],
   ['messages in flight', 'backlog', storm(200), storm(2)],
 ])('%s', (_, cause, costly, ordinary) => {
   test('count the same in a sampler that has made the runs before', () => {
     const sampler = new Sampler(costly, [])
     const { extraWork } = batchOf(sampler, 40, 5)
     expect(extraWork![cause]).toBeGreaterThan(0)
-    expect({ ...extraWork, [cause]: 0 }).toEqual(NO_EXTRA_WORK)
+    // A large value also makes the calls that get it costly, and the reverse.
+    expect({ ...extraWork, [cause]: 0, calls: 0, values: 0 }).toEqual(NO_EXTRA_WORK)
     batchOf(sampler, 45, 0)
     expect(batchOf(sampler, 40, 5).extraWork).toEqual(extraWork)
   })
 
   test('count nothing at an ordinary size', () => {
-    expect(batchOf(new Sampler(ordinary, []), 40).extraWork).toBeUndefined()
+    expect(batchOf(new Sampler(ordinary, []), 40).extraWork?.[cause] ?? 0).toBe(0)
   })
 })
 
 test('a disabled action counts only once for the same values that it reads', () => {
   const callsWith = (guard: 'count' | 'isOpen') =>
     batchOf(new Sampler(waitingMachine(200, guard), []), 40).extraWork!.calls
-  expect(callsWith('isOpen')).toBeLessThanOrEqual(210 / 4)
+  expect(callsWith('isOpen')).toBeLessThan(100)
   expect(callsWith('count')).toBeGreaterThan(10 * callsWith('isOpen'))
+})
+
+test('the calls of a protocol count only if its states seldom repeat', () => {
+  const callsWith = (period: number) => batchOf(new Sampler(tableWriter(0, period), []), 200).extraWork?.calls
+  expect(callsWith(10)).toBeUndefined()
+  expect(callsWith(Infinity)).toBeGreaterThan(5 * 60)
+})
+
+test('an action that chooses counts only once for the same values that it reads', () => {
+  expect(batchOf(new Sampler(choosingMachine(8), []), 50).extraWork).toBeUndefined()
+})
+
+test('a guided step pays for all actions of a machine, where a random step calls only one', () => {
+  const workWith = (actions: number) => {
+    const { extraWork, guidedWork = 0, steps } = batchOf(new Sampler(busyMachine(actions), []), 30)
+    return { extraWork, perGuidedStep: guidedWork / steps }
+  }
+  expect(workWith(4)).toEqual({ extraWork: undefined, perGuidedStep: 0 })
+  expect(workWith(400)).toEqual({ extraWork: undefined, perGuidedStep: expect.closeTo(400 / 8, -1) })
 })
 
 test('a batch ends with the run that passes its limit', () => {
   const runsWithin = (extraWorkMax: number) =>
-    batchOf(new Sampler(loggingMachine([0, 1]), []), 34, 0, { extraWorkMax }).runs
+    batchOf(new Sampler(loggingWriter(1, [0, 1]), []), 34, 0, { extraWorkMax }).runs
   expect([0, 1, 100].map(runsWithin)).toEqual([1, 2, 5])
 })
 

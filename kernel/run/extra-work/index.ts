@@ -1,5 +1,8 @@
 /** The work that costly steps add to a budget. */
 export { OUTCOMES_PER_STEP } from '../../base/wide-work.js'
+export type { TriedCall } from '../../system/native-node.js'
+export { workOfReading } from '../../value/size-work.js'
+export { isWatchedStep } from './call-meter.js'
 export {
   addExtraWork,
   allowanceOfRuns,
@@ -9,7 +12,6 @@ export {
   ORDINARY_TRIES_MAX,
   totalOf,
   ValueMeter,
-  WATCHED_ACTIONS_STRIDE,
   WorkMeter,
   workOfBacklog,
   workOfCalls,

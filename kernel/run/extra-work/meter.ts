@@ -1,7 +1,7 @@
 /**
  * Measures the work that steps take beyond that of an ordinary one, which every budget of runs and steps pays for by one rule: a budget
- * of *n* steps also allows about *n* units of extra work, and ends when either is spent. A unit takes about as long as an ordinary
- * step that calls the model. Ordinary models stay far below the allowance, and so are limited by their steps alone.
+ * of steps also allows a proportional amount of extra work, and ends when either is spent. A unit takes about as long as a step that
+ * calls a small handler and the properties. Ordinary models stay far below the allowance, and so are limited by their steps alone.
  *
  * A meter charges each distinct value and call once, as a cache that began empty would. Equal values are identical once they are interned,
  * so its count depends only on the steps that it is given, and never on what their system has cached.
@@ -14,6 +14,7 @@ import type { System } from '../../system/system.js'
 import { fieldsOf } from '../../value/digest.js'
 import { workOfCollection, workOfText } from '../../value/size-work.js'
 import type { Run } from '../run.js'
+import { CallMeter } from './call-meter.js'
 
 /** Extra work by its cause. Plain data, so it can cross threads. */
 export interface ExtraWork {
@@ -21,7 +22,7 @@ export interface ExtraWork {
   readonly values: number
   /** The outcomes of wide calls. */
   readonly outcomes: number
-  /** The calls of a machine's disabled actions. */
+  /** Calls of handlers and actions that no earlier step has made. */
   readonly calls: number
   /** Messages in flight, which every step lists, copies and sorts. */
   readonly backlog: number
@@ -46,10 +47,13 @@ const RESERVE = 20_000
 /** The steps that a budget of runs counts for each of them. */
 const STEPS_PER_RUN = 30
 
-export const allowanceOfSteps = (steps: number): number => RESERVE + steps
+/** A unit takes longer than an ordinary step, whose call is mostly memoised. */
+const STEPS_PER_UNIT = 3
+
+export const allowanceOfSteps = (steps: number): number => RESERVE + Math.ceil(steps / STEPS_PER_UNIT)
 export const allowanceOfRuns = (runs: number): number => allowanceOfSteps(STEPS_PER_RUN * runs)
 
-/** A step of a machine may try this many actions at no charge. */
+/** Work that no cache serves may try this many actions of a machine in each step at no charge. */
 export const ORDINARY_TRIES_MAX = 64
 
 export const workOfCalls = (calls: number): number => calls / PER_UNIT.calls
@@ -57,9 +61,6 @@ export const workOfCalls = (calls: number): number => calls / PER_UNIT.calls
 /** The extra work of a step from this state that its messages in flight cause. Those of a machine only stand for its actions. */
 export const workOfBacklog = ({ at, native }: System, state: State): number =>
   native === undefined ? Math.floor((state.length - at.network) / PER_UNIT.messages) : 0
-
-/** Telling a new call from a repeated one costs as much as a cached call, so only one action in this many is watched. A prime suits nested parameters. */
-export const WATCHED_ACTIONS_STRIDE = 7
 
 /** Measures values that are interned. */
 export class ValueMeter {
@@ -98,12 +99,13 @@ export class WorkMeter {
   readonly #reactions = new Set<number>()
   /** The wide calls, each by its first reaction. */
   readonly #wideCalls = new Set<number>()
-  readonly #disabledCalls = new Set<number>()
+  readonly #calls: CallMeter
   readonly #isRealCode: boolean
   #outcomes = 0
   #backlog = 0
 
   constructor(private readonly system: System) {
+    this.#calls = new CallMeter(system)
     this.#isRealCode = system.cluster.protocol.definition.runtime !== undefined
   }
 
@@ -111,7 +113,7 @@ export class WorkMeter {
     return {
       values: this.#values.work,
       outcomes: this.#outcomes / OUTCOMES_PER_STEP,
-      calls: workOfCalls(WATCHED_ACTIONS_STRIDE * this.#disabledCalls.size),
+      calls: this.#calls.work,
       backlog: this.#backlog,
     }
   }
@@ -120,10 +122,17 @@ export class WorkMeter {
     return totalOf(this.work)
   }
 
-  /** Returns the work of the second half of its steps, which shows whether they grow more costly. */
-  addRun({ states, reactions, disabledCalls }: Run): number {
+  /** The work of a guided search of as many steps. It has no outcomes, because the search counts those among its steps. */
+  get guidedWork(): number {
+    const calls = this.#calls
+    return calls.guidedWork + Math.floor(calls.guidedFactor * this.#values.work) + this.#backlog
+  }
+
+  /** Returns the work of the second half of its steps, without their calls. It shows whether they grow more costly. */
+  addRun(run: Run): number {
+    const { states, reactions } = run
     const half = reactions.length >> 1
-    if (disabledCalls !== undefined) for (const call of disabledCalls) this.#disabledCalls.add(call)
+    if (!this.#isRealCode) this.#calls.addRun(run)
     for (let i = 0; i < half; i++) this.addStep(states[i]!, reactions[i]!)
     const before = this.total
     for (let i = half; i < reactions.length; i++) this.addStep(states[i]!, reactions[i]!)

@@ -12,7 +12,7 @@ import { count } from '../../../traces/render/index.js'
 import type { WireTarget } from '../../loading/wire-target.js'
 import { awaitJob } from '../../workers/deadline.js'
 import type { CheckState } from '../check-state.js'
-import { type GuidedPlan, nthSearchPlan, turnsOf } from './plan.js'
+import { type GuidedPlan, nthSearchPlan, totalStepsOf, turnsOf } from './plan.js'
 import type { GuidedProgress } from './progress.js'
 import type { GuidedOutput } from './result.js'
 
@@ -138,9 +138,7 @@ export class GuidedSearches {
 
   #announce(): void {
     const { steps: done, cells } = this.progress.totals
-    const budgets = new Map(turnsOf(this.plan).map(({ strategy, steps }) => [strategy, steps]))
-    const total = [...budgets.values()].reduce((sum, steps) => sum + steps, 0)
-    if (this.plan.fuzzMs === undefined) this.state.announce('guided steps', { done, total })
+    if (this.plan.fuzzMs === undefined) this.state.announce('guided steps', { done, total: totalStepsOf(this.plan) })
     else this.state.announce(`fuzzing, ${count(cells.distinct, 'cell')}`)
   }
 

@@ -7,7 +7,6 @@
  * It follows the random runs, which end by themselves once their allowance is spent. It precedes all searches, including that for
  * cycles, which would otherwise make the remaining runs itself.
  */
-import { modelKind } from '../../../kernel/index.js'
 import { type ExtraWork, totalOf } from '../../../kernel/run/extra-work/index.js'
 import type { CheckPhase, CheckState } from '../check-state.js'
 import { FIRST_ROUND, ROUND_GROWTH, type Round } from '../rounds.js'
@@ -20,11 +19,13 @@ export const fitRoundToWork: CheckPhase = {
   isMandatory: true,
   run(state) {
     const { round, runs } = state
-    const affordable = withAffordableWork(round, runs, modelKind(state.target.protocol).callsPerGuidedStep)
+    const affordable = withAffordableWork(round, runs)
     if (affordable === round) return
-    const isGrowing = runs.lateWork > GROWING_LATE_SHARE * totalOf(runs.extraWork)
+    const isGrowing = runs.lateWork > GROWING_LATE_SHARE * totalOf({ ...runs.extraWork, calls: 0 })
     state.round = isGrowing && !round.hasGivenStates ? withoutLargestSearches(affordable, state) : affordable
-    state.note({ costlySteps: { cause: mainCauseOf(runs.extraWork), isGrowing } })
+    state.note({
+      costlySteps: { cause: mainCauseOf(isGrowing ? { ...runs.extraWork, calls: 0 } : runs.extraWork), isGrowing },
+    })
   },
 }
 
@@ -41,5 +42,6 @@ function withoutLargestSearches(round: Round, { plan, evidence }: CheckState): R
   }
 }
 
+/** If the runs had no extra work, only the guided steps were lowered, for their calls. */
 const mainCauseOf = (work: ExtraWork): keyof ExtraWork =>
-  (Object.keys(work) as (keyof ExtraWork)[]).reduce((most, cause) => (work[cause] > work[most] ? cause : most))
+  (Object.keys(work) as (keyof ExtraWork)[]).reduce((most, cause) => (work[cause] > work[most] ? cause : most), 'calls')

@@ -6,7 +6,7 @@ import { unprovedPasses } from './searched-text.js'
 const CAUSES: Readonly<Record<keyof ExtraWork, string>> = {
   values: 'large states or messages',
   outcomes: 'choices with many outcomes',
-  calls: 'many disabled actions',
+  calls: 'many different calls of the model',
   backlog: 'many messages in flight',
 }
 
