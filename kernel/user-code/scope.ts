@@ -41,7 +41,7 @@ export class GuardScope {
   constructor(
     readonly place: string,
     readonly diagnostics: Diagnostics,
-    readonly reads: FieldReads | undefined = undefined,
+    public reads: FieldReads | undefined = undefined,
     public listener: ResultListener | undefined = undefined,
   ) {}
 
@@ -52,6 +52,17 @@ export class GuardScope {
   refuse(problem: string, location: SourceLocation | undefined): never {
     this.failure ??= new ModelError(this.place, problem + locationSuffix(location))
     throw this.failure
+  }
+
+  /** @internal Adds the fields that a property reads during `call` to `reads`, and not to those of this scope. */
+  divertReads(reads: FieldReads, call: () => unknown): void {
+    const own = this.reads
+    this.reads = reads
+    try {
+      call()
+    } finally {
+      this.reads = own
+    }
   }
 
   noteRead(owner: object, field: string): void {

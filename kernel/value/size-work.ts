@@ -11,7 +11,7 @@ const SMALL_MAX = { elements: 32, characters: 1_024 }
  * How many of each make one unit. They are powers of two, so that sums are exact in any order. Objects as the keys of a Map or the
  * members of a Set cost the most, because Immutable hashes them again whenever the collection is normalised.
  */
-const PER_UNIT = { elements: 4, objectKeys: 1, characters: 256 }
+const PER_UNIT = { elements: 8, objectKeys: 2, characters: 512 }
 
 export const workOfText = ({ length }: string): number =>
   Math.max(0, length - SMALL_MAX.characters) / PER_UNIT.characters
@@ -38,13 +38,4 @@ function countElements(value: object): number {
   }
   for (const part of Object.values(isRecord(value) ? value.toObject() : value)) inner += elementsOf(part)
   return Array.isArray(value) ? value.length + inner : inner
-}
-
-/** A search allows for calls that read this many elements, and each further `perState` cost as much as one of its states. */
-const READ_ELEMENTS = { ordinaryMax: 128, perState: 16 }
-
-/** The work that a call adds to a search, in states, if it is given these values. It may read all of them. */
-export function workOfReading(values: readonly unknown[]): number {
-  const elements = values.reduce((sum: number, value) => sum + elementsOf(value), 0)
-  return Math.max(0, elements - READ_ELEMENTS.ordinaryMax) / READ_ELEMENTS.perState
 }

@@ -63,9 +63,9 @@ test('extra work lowers the runs and the guided steps, unless a flag gave them',
     return [runs, guided?.steps]
   }
   expect(limitsAt(12)).toEqual([10_000, 300_000])
-  expect(limitsAt(200)).toEqual([600, 21_429])
-  expect(limitsAt(200, {}, true)).toEqual([2_400, 21_429])
-  expect(limitsAt(200, {}, false, 4)).toEqual([600, 5_358])
+  expect(limitsAt(200)).toEqual([600, 57_143])
+  expect(limitsAt(200, {}, true)).toEqual([2_400, 57_143])
+  expect(limitsAt(200, {}, false, 4)).toEqual([600, 14_286])
   expect(limitsAt(100_000)).toEqual([100, 0])
   expect(limitsAt(200, { runs: 10_000, guided: 50_000 })).toEqual([10_000, 50_000])
 })

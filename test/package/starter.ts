@@ -50,7 +50,7 @@ export function describeStarter(app: string): void {
       expect(others).toEqual([])
       const failed = await sh(app, fails!)
       expect(failed.code).toBe(1)
-      expect(failed.stdout).toMatch(/Tests +1 failed \| 2 passed \| 3 skipped/)
+      expect(failed.stdout).toMatch(/Tests +2 failed \| 2 passed \| 2 skipped/)
       const picture = /VIOLATED: no write is carried out twice[\s\S]*?\n {2}Found: [\s\S]*?\(shrunk from \d+\)/.exec(
         `${failed.stdout}${failed.stderr}`,
       )?.[0]

@@ -16,7 +16,7 @@ const textWriter = (length: number) =>
   writerOf((state) =>
     ['a', 'b'].map((letter) => ({ state: state.set('text', (letter + state.text).slice(0, 30).padEnd(length)) })),
   )
-const [ordinary, costly] = [textWriter(30), textWriter(200_000)]
+const [ordinary, costly] = [textWriter(30), textWriter(400_000)]
 
 test('shrinking pays for the new steps of a candidate, and only once', () => {
   const spendingOn = (model: typeof costly) => {
@@ -50,11 +50,16 @@ test('a recheck whose runs are too costly to make does not pass', () => {
   expect([ordinary, costly].map(hasPassed)).toEqual([true, false])
 })
 
-test('a search ends early if its property reads large states, unless the user asked for its states', () => {
-  const isProved = (rows: number, isExact = false) => {
+test('a search ends early if its property reads a large table, unless the user asked for its states', () => {
+  const isProved = (rows: number, isExact = false, field: 'log' | 'steps' = 'log') => {
+    const reads = always<WriterView>('reads', ({ nodes }) => nodes.writer[0]![field] !== undefined)
     const table = Range(0, rows).toList()
     const model = writerOf((state) => [{ state: state.set('log', table) }], 300)
-    return protocolChecker(model, [holds], { limits: { states: 2_000, isExact } }).run().end === 'complete'
+    return (
+      protocolChecker(model, [reads as unknown as AnyProperty], { limits: { states: 2_000, isExact } }).run().end ===
+      'complete'
+    )
   }
   expect([isProved(100), isProved(2_000), isProved(2_000, true)]).toEqual([true, false, true])
+  expect(isProved(2_000, false, 'steps')).toBe(true)
 })

@@ -147,17 +147,20 @@ export class ClusterMonitor extends PropertyMonitor<AnyProperty> {
       view ??= viewOf(judge.system, state, (slot) => slots.add(slot))
       const answer = compute(view)
       if (slots.has(NETWORK)) this.#networkReaders.add(property)
-      this.#payForReading(state, slots)
+      this.#payForReading(property, state, slots)
       return { answer, read: [...slots].flatMap((slot) => model.readsOf(slot)) }
     }
   }
 
-  #payForReading(state: State, slots: ReadonlySet<number>): void {
+  #payForReading({ name }: AnyProperty, state: State, slots: ReadonlySet<number>): void {
     const { cluster, locals } = this.judge.system
     // Most protocols have no large value, and their calls need no further look.
     if (locals.parts.sizeWork === 0) return
     const nodes = [...slots].filter((slot) => slot >= 0 && slot < cluster.nodes.length)
-    this.readingWork += workOfReading(nodes.map((node) => locals.stateOf(state[node]!)))
+    this.readingWork += workOfReading(
+      nodes.map((node) => locals.stateOf(state[node]!)),
+      cluster.guards.propertyScope(name).reads!,
+    )
   }
 
   #historyFunction(

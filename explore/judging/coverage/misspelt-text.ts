@@ -40,7 +40,7 @@ export class MisspeltTextDetector {
     private readonly properties: readonly Named[],
     private readonly diagnostics: Diagnostics,
   ) {
-    const texts = new SourceTexts(properties.length > 0 ? withImportedFiles(files) : files)
+    const texts = SourceTexts.of(properties.length > 0 ? withImportedFiles(files) : files)
     for (const [text, tests] of texts.tests)
       if (text.length >= LENGTH_MIN && !texts.written.has(text)) this.#candidates.set(text, tests)
     for (const text of EVENT_TYPES) this.#candidates.delete(text)
@@ -78,7 +78,7 @@ export class MisspeltTextDetector {
   }
 
   #suspect(literal: string, tests: readonly TextTest[], similar: string): void {
-    this.#allTexts ??= new SourceTexts(new SourceIndex(this.files.map(({ file }) => file)).sources)
+    this.#allTexts ??= SourceTexts.of(new SourceIndex(this.files.map(({ file }) => file)).sources)
     if (this.#allTexts.mayProduce(literal)) return
     const message = `the string '${literal}' is tested for, but never occurs in the model; did you mean '${similar}'?`
     const warningAt = ({ source, node }: TextTest) => makeWarning('misspelt-text', message, source.locate(node))

@@ -3,13 +3,14 @@ import { Range } from 'immutable'
 import { describe, expect, test, vi } from 'vitest'
 import type { AnyProtocol } from '../../../kernel/index.js'
 import { type ExtraWork, NO_EXTRA_WORK } from '../../../kernel/run/extra-work/index.js'
-import { finallyHolds } from '../../../properties/kinds/index.js'
+import { type AnyProperty, always, finallyHolds } from '../../../properties/kinds/index.js'
 import {
   busyMachine,
   choosingMachine,
   loggingMachine,
   loggingWriter,
   tableWriter,
+  type WriterView,
   waitingMachine,
   wideMachine,
   writerOf,
@@ -27,7 +28,7 @@ describe.each<[string, AnyProtocol]>([
   test('counts once it is large, and only once if all runs make the same', () => {
     const sampler = new Sampler(model, [])
     const work = [32, 34, 34, 32].map((depth) => batchOf(sampler, depth).extraWork?.values ?? 0)
-    expect(work).toEqual([0, (1 + 2) / 4, (1 + 2) / 4, 0])
+    expect(work).toEqual([0, (1 + 2) / 8, (1 + 2) / 8, 0])
   })
 })
 
@@ -45,7 +46,6 @@ describe.each<[string, keyof ExtraWork, AnyProtocol, AnyProtocol]>([
   ['wide choices', 'outcomes', wideWriter(64), wideWriter(63)],
   ['wide actions', 'outcomes', wideMachine(64), wideMachine(63)],
   ['disabled actions', 'calls', waitingMachine(200, 'count'), choosingMachine(8)],
-  ['calls that read a large state', 'calls', tableWriter(32 * 4), tableWriter(32)],
   ['messages in flight', 'backlog', storm(200), storm(2)],
 ])('%s', (_, cause, costly, ordinary) => {
   test('count the same in a sampler that has made the runs before', () => {
@@ -76,6 +76,20 @@ test('the calls of a protocol count only if its states seldom repeat', () => {
   expect(callsWith(Infinity)).toBeGreaterThan(5 * 60)
 })
 
+test('a large table makes calls costly only if a property reads it, whatever the sampler has judged before', () => {
+  const callsWith = (field: 'log' | 'text') => {
+    const property = always<WriterView>(
+      'reads',
+      ({ nodes }) => nodes.writer[0]![field] !== undefined,
+    ) as unknown as AnyProperty
+    const sampler = new Sampler(tableWriter(320), [property])
+    return [1, 2].map(() => batchOf(sampler, 40, 0, { open: ['reads'] }).extraWork?.calls ?? 0)
+  }
+  const [first, second] = callsWith('log')
+  expect([first! > 500, second]).toEqual([true, first])
+  expect(callsWith('text')).toEqual([0, 0])
+})
+
 test('an action that chooses counts only once for the same values that it reads', () => {
   expect(batchOf(new Sampler(choosingMachine(8), []), 50).extraWork).toBeUndefined()
 })
@@ -92,7 +106,7 @@ test('a guided step pays for all actions of a machine, where a random step calls
 test('a batch ends with the run that passes its limit', () => {
   const runsWithin = (extraWorkMax: number) =>
     batchOf(new Sampler(loggingWriter(1, [0, 1]), []), 34, 0, { extraWorkMax }).runs
-  expect([0, 1, 100].map(runsWithin)).toEqual([1, 2, 5])
+  expect([0, 0.5, 100].map(runsWithin)).toEqual([1, 2, 5])
 })
 
 test('no greater depth is tried after a very costly run', () => {
@@ -106,5 +120,5 @@ test('no greater depth is tried after a very costly run', () => {
     return forEachRun.mock.calls.map(([{ depth }]) => depth)
   }
   expect(depthsTriedWith(10)).toEqual([10, 20, 40, 80])
-  expect(depthsTriedWith(700_000)).toEqual([10, 20])
+  expect(depthsTriedWith(1_400_000)).toEqual([10, 20])
 })

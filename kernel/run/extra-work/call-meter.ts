@@ -1,24 +1,35 @@
 /**
  * Measures the calls of the model that random runs need. Most steps of an ordinary model repeat a memoised call, and cost little. If its
- * states seldom repeat, every step calls handlers or actions and then the properties, all of which may read the whole state.
+ * states seldom repeat, every step calls handlers or actions and then the properties, all of which may read much of the state.
  *
  * A call counts once, however often the meter sees it, so the count never depends on what a system has cached.
  */
 import type { State } from '../../system/layout.js'
 import type { System } from '../../system/system.js'
+import type { FieldReads } from '../../user-code/scope.js'
 import { elementsOf } from '../../value/size-work.js'
 import type { Run } from '../run.js'
+import { elementsRead } from './reading.js'
 
-/** The work of a new call: a fixed part, and a part for each element of the state. Powers of two keep sums exact in any order. */
-const HANDLER = { fixed: 1, perElement: 1 / 32 }
+/**
+ * The work of a new call: a fixed part, and a part for each element. For a handler, these are the elements that the properties then read.
+ * For an action, they are those of the state. Powers of two keep sums exact in any order.
+ */
+const HANDLER = { fixed: 1, perElement: 1 / 64 }
 const ACTION = { fixed: 1 / 8, perElement: 1 / 64 }
 /** The action that a step takes costs this much more, for storing and judging its state. */
 const TAKEN_ACTION = { fixed: 1 / 2, perElement: 1 / 8 }
 
+/** Properties are asked what they read only in a state with more elements. An action may never scan those beyond, so they count only as values. */
+const FEW_ELEMENTS_MAX = 64
+
+/** Returns the fields that the properties read in the last state of a run. */
+export type ReadsAtEnd = () => FieldReads
+
 const workOf = ({ fixed, perElement }: typeof HANDLER, elements: number): number => fixed + perElement * elements
 
 /** Every budget allows for this much. A protocol gets more for a run, because its caches also keep the calls of earlier batches. */
-const ORDINARY_WORK = { protocolRun: 128, machineRun: 24, guidedStep: 5 / 4 }
+const ORDINARY_WORK = { protocolRun: 96, machineRun: 24, guidedStep: 5 / 4 }
 /** Runs are only longer than this if a workload or a flag needs them to be, and they are then fewer. */
 const CHARGED_STEPS_MAX = 200
 
@@ -47,9 +58,11 @@ export class CallMeter {
     return this.#tries === 0 ? 1 : (system.inFlight(system.initial).length * this.#watchedSteps) / this.#tries
   }
 
-  addRun(run: Run): void {
+  addRun(run: Run, readsAtEnd?: ReadsAtEnd): void {
     const isProtocol = this.system.native === undefined
-    const { taken, tried } = isProtocol ? { taken: this.#workOfHandlers(run), tried: 0 } : this.#workOfActions(run)
+    const { taken, tried } = isProtocol
+      ? { taken: this.#workOfHandlers(run, readsAtEnd), tried: 0 }
+      : this.#workOfActions(run)
     this.work += Math.max(0, taken + tried - (isProtocol ? ORDINARY_WORK.protocolRun : ORDINARY_WORK.machineRun))
     const guided = (taken + this.guidedFactor * tried) / this.#chargedStepsPerGuidedStep
     this.guidedWork += Math.max(
@@ -63,10 +76,13 @@ export class CallMeter {
     return 1 + (this.guidedFactor * this.#drawnTries) / Math.max(1, this.#watchedSteps)
   }
 
-  #workOfHandlers({ states, reactions }: Run): number {
+  #workOfHandlers({ states, reactions, last }: Run, readsAtEnd: ReadsAtEnd | undefined): number {
+    const reads = this.#sumOverNodes(last, elementsOf) > FEW_ELEMENTS_MAX ? readsAtEnd?.() : undefined
+    const elementsAt = (state: State): number =>
+      reads ? this.#sumOverNodes(state, (node) => elementsRead(node, reads)) : 0
     let work = 0
     for (let i = 0; i < Math.min(reactions.length, CHARGED_STEPS_MAX); i++)
-      if (reactions[i]! >= 0 && this.#isNew(reactions[i]!)) work += workOf(HANDLER, this.#elementsOfNodes(states[i]!))
+      if (reactions[i]! >= 0 && this.#isNew(reactions[i]!)) work += workOf(HANDLER, elementsAt(states[i]!))
     return work
   }
 
@@ -89,14 +105,16 @@ export class CallMeter {
     return this.#seen.add(call).size > size
   }
 
-  #elementsOfNodes(state: State): number {
+  #sumOverNodes(state: State, count: (nodeState: unknown) => number): number {
     const { cluster, locals } = this.system
-    return cluster.nodes.reduce((sum, _, node) => sum + elementsOf(locals.stateOf(state[node]!)), 0)
+    return cluster.nodes.reduce((sum, _, node) => sum + count(locals.stateOf(state[node]!)), 0)
   }
 
   #elementsOfVariables(local: number): number {
-    return this.system
-      .native!.changedValues(undefined, local)
-      .reduce((sum: number, value) => sum + elementsOf(value), 0)
+    const values = this.system.native!.changedValues(undefined, local)
+    return Math.min(
+      FEW_ELEMENTS_MAX,
+      values.reduce((sum: number, value) => sum + elementsOf(value), 0),
+    )
   }
 }

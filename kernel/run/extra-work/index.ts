@@ -1,7 +1,7 @@
 /** The work that costly steps add to a budget. */
 export { OUTCOMES_PER_STEP } from '../../base/wide-work.js'
 export type { TriedCall } from '../../system/native-node.js'
-export { workOfReading } from '../../value/size-work.js'
+export type { FieldReads } from '../../user-code/scope.js'
 export { isWatchedStep } from './call-meter.js'
 export {
   addExtraWork,
@@ -16,3 +16,4 @@ export {
   workOfBacklog,
   workOfCalls,
 } from './meter.js'
+export { workOfReading } from './reading.js'

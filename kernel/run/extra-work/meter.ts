@@ -14,7 +14,7 @@ import type { System } from '../../system/system.js'
 import { fieldsOf } from '../../value/digest.js'
 import { workOfCollection, workOfText } from '../../value/size-work.js'
 import type { Run } from '../run.js'
-import { CallMeter } from './call-meter.js'
+import { CallMeter, type ReadsAtEnd } from './call-meter.js'
 
 /** Extra work by its cause. Plain data, so it can cross threads. */
 export interface ExtraWork {
@@ -44,14 +44,11 @@ const PER_UNIT = { calls: 4, messages: 128 }
 
 /** Every budget has this much more, for its start, where every value and call is new. */
 const RESERVE = 20_000
-/** The steps that a budget of runs counts for each of them. */
-const STEPS_PER_RUN = 30
+/** What a budget of runs allows for each of them. That is less than for its steps in a guided search, which finds more for the same work. */
+const WORK_PER_RUN = 10
 
-/** A unit takes longer than an ordinary step, whose call is mostly memoised. */
-const STEPS_PER_UNIT = 3
-
-export const allowanceOfSteps = (steps: number): number => RESERVE + Math.ceil(steps / STEPS_PER_UNIT)
-export const allowanceOfRuns = (runs: number): number => allowanceOfSteps(STEPS_PER_RUN * runs)
+export const allowanceOfSteps = (steps: number): number => RESERVE + steps
+export const allowanceOfRuns = (runs: number): number => RESERVE + WORK_PER_RUN * runs
 
 /** Work that no cache serves may try this many actions of a machine in each step at no charge. */
 export const ORDINARY_TRIES_MAX = 64
@@ -129,10 +126,10 @@ export class WorkMeter {
   }
 
   /** Returns the work of the second half of its steps, without their calls. It shows whether they grow more costly. */
-  addRun(run: Run): number {
+  addRun(run: Run, readsAtEnd?: ReadsAtEnd): number {
     const { states, reactions } = run
     const half = reactions.length >> 1
-    if (!this.#isRealCode) this.#calls.addRun(run)
+    if (!this.#isRealCode) this.#calls.addRun(run, readsAtEnd)
     for (let i = 0; i < half; i++) this.addStep(states[i]!, reactions[i]!)
     const before = this.total
     for (let i = half; i < reactions.length; i++) this.addStep(states[i]!, reactions[i]!)

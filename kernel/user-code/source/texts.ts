@@ -15,6 +15,9 @@ export interface TextTest {
   readonly mayBePart: boolean
 }
 
+/** By the first file, and by the paths of all. */
+const analyses = new WeakMap<object, Map<string, { readonly files: SourceFile[]; readonly texts: SourceTexts }>>()
+
 export class SourceTexts {
   readonly tests = new Map<string, TextTest[]>()
   /** The strings that are written out other than in a test. */
@@ -24,6 +27,16 @@ export class SourceTexts {
   /** The strings that are joined to others. */
   readonly #joints = new Set<string>()
   readonly #changesCase: boolean
+
+  /** Every system of a model asks about the same files. An edited file is a new object, so no result is stale. */
+  static of(files: Iterable<SourceFile>): SourceTexts {
+    const list = [...files]
+    const known = analyses.getOrInsertComputed(list[0] ?? SourceTexts, () => new Map())
+    const key = list.map(({ file }) => file).join('\n')
+    if (!known.get(key)?.files.every((file, i) => file === list[i]))
+      known.set(key, { files: list, texts: new SourceTexts(list) })
+    return known.get(key)!.texts
+  }
 
   constructor(files: Iterable<SourceFile>) {
     const methods = new Set<string>()

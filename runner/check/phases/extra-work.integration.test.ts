@@ -28,7 +28,7 @@ async function check(model: AnyProtocol, flags: Partial<CheckFlags> = {}, stepsM
 test('growing states get fewer runs, which the report counts and explains, and advice on a bound', async () => {
   const { outcome, runs } = await check(loggingWriter(40))
   expect([outcome.properties[0]!.verdict, outcome.runs]).toEqual(['valid', runs])
-  expect(runs).toBeLessThan(10)
+  expect(runs).toBeLessThan(15)
   expect(costlyStepsTexts([outcome])).toEqual([expect.stringContaining('large states or messages')])
   expect(searchHints(outcome)).toEqual([expect.stringMatching(/still growing\. Bound the timeouts/)])
 })

@@ -1,5 +1,6 @@
 /** Says that a check did less than its default work because the steps of the model are costly. */
 import type { ExtraWork } from '../../../kernel/run/extra-work/index.js'
+import { PHASE_BUDGETS } from '../budgets.js'
 import type { TargetOutcome } from '../target-outcome.js'
 import { unprovedPasses } from './searched-text.js'
 
@@ -21,7 +22,9 @@ const lacksWork = (outcome: TargetOutcome): boolean =>
 export function costlyStepsTexts(outcomes: readonly TargetOutcome[]): string[] {
   const causes = new Set(outcomes.filter(lacksWork).map(({ costlySteps }) => CAUSES[costlySteps!.cause]))
   if (causes.size === 0) return []
-  return [`the usual number of runs and steps, which ${[...causes].join(' and ')} make slow (--runs, --guided)`]
+  // Fewer runs than the default would weaken the other searches, so the flags come with their values.
+  const flags = `--guided ${PHASE_BUDGETS.guided.default}, --runs ${PHASE_BUDGETS.runs.default}`
+  return [`the usual number of runs and steps, which ${[...causes].join(' and ')} make slow (${flags})`]
 }
 
 /** Says what was still growing at the end of the runs, if that left work undone. */
