@@ -15,19 +15,19 @@ const run = (verb: string, file: string, config: string, ...flags: string[]) =>
 test.each([
   [CLICKHOUSE, 'one', ['no loss', 'no error is uncaught']],
   [CLICKHOUSE, 'two', ['no duplicates', 'no loss', 'no error is uncaught']],
-  [example('iceberg'), 'buggy', ['no loss']],
+  [example('iceberg'), 'buggy', ['no duplicates', 'no loss']],
   [example('s3-sink'), 'buggy', ['no duplicates', 'no loss']],
   [example('orders'), 'default', ['no duplicates']],
 ])('%s, %s, violates %j', async (file, config, violated) => {
-  const { code, stdout, stderr } = await run('check', file, config, '--quiet')
-  expect(stdout.match(/(?<=✗ ).*?(?= +(always|finally) +violated)/g), stdout + stderr).toEqual(violated)
-  expect(code).toBe(1)
-})
-
-test('the buggy iceberg also repeats a file, in a run that is longer than the one that ends its check', async () => {
-  const { code, stdout, stderr } = await run('check', example('iceberg'), 'buggy', '--property', 'no duplicates')
-  expect(stdout, stderr).toMatch(/VIOLATED: no duplicates \(always\)/)
-  expect(code).toBe(1)
+  const violationsWith = async (...flags: string[]) => {
+    const { code, stdout, stderr } = await run('check', file, config, '--quiet', ...flags)
+    expect(code, stdout + stderr).toBe(1)
+    return stdout.match(/(?<=✗ ).*?(?= +(always|finally) +violated)/g) ?? []
+  }
+  // The first violation ends a check, so the properties that it cut short are checked alone.
+  const found: string[] = await violationsWith()
+  for (const name of violated) if (!found.includes(name)) found.push(...(await violationsWith('--property', name)))
+  expect(found.toSorted()).toEqual(violated.toSorted())
 })
 
 test.each([
