@@ -21,8 +21,8 @@ describe('the budgets of a simulation with background work', () => {
     })
   })
 
-  test('keep ten runs, and leave out a search that is shorter than a run', () => {
-    expect(scaleBudgets(plan(), 20)).toMatchObject({ runs: 10, searchStates: 0, proofStates: 1_000, guided: undefined })
+  test('keep thirty runs, and leave out a search that is shorter than a run', () => {
+    expect(scaleBudgets(plan(), 20)).toMatchObject({ runs: 30, searchStates: 0, proofStates: 1_000, guided: undefined })
   })
 
   test('stay as the user gave them', () => {

@@ -9,7 +9,8 @@ import { wireTarget } from '../loading/wire-target.js'
 import { type JobRunner, tryJob } from '../workers/deadline.js'
 import type { SamplingPlan } from './sampling-plan.js'
 
-const RUNS_MIN = 10
+/** Two workers of a real job queue race in only a small share of the runs, however costly those are. */
+const RUNS_MIN = { quick: 10, default: 30 }
 const BATCH_RUNS = 3
 
 export async function withBackgroundBudgets(
@@ -46,7 +47,7 @@ export function scaleBudgets(plan: SamplingPlan, cost: number): SamplingPlan {
     const share = Math.ceil(budget / cost ** 2)
     return share < DEPTH_DEFAULT ? 0 : share
   }
-  return scaled(plan, Math.max(Math.min(RUNS_MIN, plan.runs), Math.ceil(plan.runs / cost)), forSearch)
+  return scaled(plan, Math.max(Math.min(RUNS_MIN.default, plan.runs), Math.ceil(plan.runs / cost)), forSearch)
 }
 
 function scaled(plan: SamplingPlan, runs: number, forSearch: (budget: number) => number): SamplingPlan {
@@ -57,7 +58,7 @@ function scaled(plan: SamplingPlan, runs: number, forSearch: (budget: number) =>
     batchRuns: BATCH_RUNS,
     firstRound: quick && plan.firstRound,
     quick: quick && {
-      runs: defaults?.runs ? Math.max(RUNS_MIN, Math.ceil((quick.runs * runs) / plan.runs)) : quick.runs,
+      runs: defaults?.runs ? Math.max(RUNS_MIN.quick, Math.ceil((quick.runs * runs) / plan.runs)) : quick.runs,
       states: defaults?.states ? forSearch(quick.states) : quick.states,
       guidedSteps: guided?.isRequested ? quick.guidedSteps : forSearch(quick.guidedSteps),
     },
