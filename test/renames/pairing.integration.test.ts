@@ -11,12 +11,12 @@ const LONG = { tags: ['long'] }
 async function checkBoth(
   family: Family,
   changes: readonly Change[],
-  { config = family.config, property = family.property, flags = [] as string[] } = {},
+  { config = family.config, property = family.property } = {},
 ) {
   const results = []
   for (const design of [family.correct, family.buggy]) {
     const { check } = await editedCopy(family.name, ...design, ...changes)
-    results.push(await check('--config', config, '--property', property, ...flags))
+    results.push(await check('--config', config, '--property', property))
   }
   return { codes: results.map(({ code }) => code), reports: results.map(({ report }) => report) }
 }
@@ -85,12 +85,10 @@ describe('a property', () => {
     expect(reports[0]).toContain("lacks the shipped property 'no participant reverses its decision'")
   })
 
-  test('that is renamed is still a guarantee of the original', LONG, async () => {
-    const { reports } = await checkBoth(sink, [[sink.property, 'at most once']], {
-      property: 'at most once',
-      flags: ['--verbose'],
-    })
-    expect(reports[1]).toMatch(/acceptedAnomalies: \{ 'at most once': \{ \S+: 'your reason' \} \}/)
+  test('that is renamed is paired with that of the original, and still catches the bug', LONG, async () => {
+    const { codes, reports } = await checkBoth(sink, [[sink.property, 'at most once']], { property: 'at most once' })
+    expect(codes).toEqual([0, 1])
+    expect(reports[1]).toContain(`'${sink.property}' (taken to be renamed to 'at most once')`)
   })
 
   test('that is renamed and weakened does not make its planted bug look harmless', LONG, async () => {

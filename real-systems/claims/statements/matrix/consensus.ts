@@ -82,7 +82,7 @@ export const consensusSystems: readonly MatrixSystem[] = [
       {
         setting: 'reads by ReadIndex',
         label: 'CP',
-        consistent: yes('raft', 'linearizable', ['read-index'], {
+        consistent: yes('raft', 'linearizable', ['read-index', 'new-leader-reads'], {
           unaffectedBy: { 'applies-retries': 'clients do not retry' },
         }),
         available: unavailable('raft', { config: { first: 'server1', reads: 'read-index', clients: atLeader } }),

@@ -13,6 +13,7 @@ const stampedWrite = (at: string, value: number, timestamp: number) => writeRequ
 const movingWriter = [stampedWrite('replica1', 2, 1), stampedWrite('replica2', 1, 2)]
 const oneWriter = (fields: object) => ({ ...fields, clients: [movingWriter] })
 const INCREASING_TIMESTAMPS = "the writer's driver gives its writes increasing timestamps"
+const NO_WRITE_ERRORS = 'no replica answers a write with an error'
 const ONE_WRITER = { hasOneWriter: true, assumes: INCREASING_TIMESTAMPS } as const
 const availableAtOne = available(CASSANDRA, { config: CASSANDRA_ONE })
 const CLOCK_ERROR = { hasClockError: true } as const
@@ -55,7 +56,11 @@ export const leaderlessSystems: readonly MatrixSystem[] = [
           CASSANDRA,
           'linearizable',
           [{ ...BATCH_SYNC, clients: [movingWriter, [readRequest('replica2'), readRequest('replica3')]] }],
-          { ...ONE_WRITER, brokenBy: { readRepair: 'none' } },
+          {
+            ...ONE_WRITER,
+            brokenBy: { readRepair: 'none' },
+            unaffectedBy: { 'error-counts-as-copy': NO_WRITE_ERRORS, 'error-fails-write': NO_WRITE_ERRORS },
+          },
         ),
         available: unavailable(CASSANDRA, { config: 'quorum' }),
         durable: yes(CASSANDRA, NO_SILENT_LOSS, [oneWriter(BATCH_SYNC)], {
