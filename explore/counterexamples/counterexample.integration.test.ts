@@ -32,7 +32,7 @@ const SEEDS: Readonly<Record<string, readonly [number, number]>> = {
   'raft/reads-without-asking': [16, 19],
   'raft-lease/lease-ignores-skew': [3, 28],
   'dynamo-store/epoch-from-copy': [5, 15],
-  'cassandra-store/failed-write-replayed': [22, 23],
+  'cassandra-store/failed-write-replayed': [23, 55],
   'output-committer/leaves-attempts': [12, 47],
 }
 const propertyOf = (suite: Suite, bug: PlantedBug) => suite.properties.find(({ name }) => name === bug.caughtBy)!

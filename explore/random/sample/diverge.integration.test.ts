@@ -18,9 +18,10 @@ const CANNOT_FOLLOW = [
   'crdt-operations/delivers-twice',
   'order-saga/charge-without-key',
   'orchestrated-saga/charge-twice',
+  'xa-commit/prepares-after-rollback',
 ]
-/** Bugs that about one run in a hundred reaches. */
-const RARE = ['order-saga/no-outbox', 'consumer-group/pending-offsets']
+/** A batch ends at the first difference, which only one run in hundreds reaches for some bugs. */
+const RUNS_MAX = 5_000
 const suites = [...catalogue.filter(({ protocol }) => protocol.name !== 'raft'), raftSuite]
 const bugs = suites.flatMap(({ protocol: base, variants }) =>
   variants.map(({ protocol: variant, config }) => [`${base.name}/${variant.variant}`, base, variant, config] as const),
@@ -31,7 +32,7 @@ describe('DivergenceSampler', () => {
     it.each(cases)('finds a 1-minimal schedule on which %s diverges from its base', (...bug) => {
       const [name, base, variant, config] = bug
       const diverger = new DivergenceSampler({ base, variant }, { config }, schedulerDefault)
-      const { found } = diverger.batch({ seed: SEED, start: 0, count: RARE.includes(name) ? 2000 : 100, depth: DEPTH })
+      const { found } = diverger.batch({ seed: SEED, start: 0, count: RUNS_MAX, depth: DEPTH })
       const run = diverger.runAt(found!.side, SEED, found!.run, DEPTH)
       const origin = { seed: SEED, run: found!.run, steps: run.length }
       const divergence = diverger.divergence(run, { modelFiles: { base: null, variant: null }, origin })

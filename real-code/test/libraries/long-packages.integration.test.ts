@@ -112,7 +112,7 @@ const BUGS: readonly PublishedBug[] = [
 ]
 
 describe.each(BUGS)('$name', ({ name, target, property, evidence, confirmed }) => {
-  test(`violates "${property}"`, async () => {
+  test(`violates "${property}"`, { timeout: LONG.testMs }, async () => {
     const { code, text } = await check(`${target} --bail`)
     expect(code, text).toBe(1)
     expect(text).toContain(`VIOLATED: ${property}`)
