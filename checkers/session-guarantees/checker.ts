@@ -126,7 +126,7 @@ function checkLog(
       return { verdict: 'invalid', reason: reasonOf(evidence), evidence }
     })
   if (isFlaw(found)) return invalid(() => sessionFlawEvidence(log, guarantees, found))
-  const problem = { log, found, order, encoders: guarantees.map((guarantee) => encoders[guarantee]) }
+  const problem = { log, found, order, guarantees, encoders: guarantees.map((guarantee) => encoders[guarantee]) }
   const result = judgeSessions(problem, limits)
   switch (result.type) {
     case 'kept': {

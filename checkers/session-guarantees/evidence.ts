@@ -155,12 +155,12 @@ function witnessesOf(log: SessionLog, versions: Versions, { from, rule, accesses
     return [earlier, later!, trigger, read]
   }
   if ((rule !== 'followed' && rule !== 'seen-followed') || accesses.length === 2) return accesses
-  const [read, trigger, last] = accesses as [number, number, number]
-  return [read, ...causalChain(log, versions, trigger, read), trigger, last]
+  const [first, trigger, last] = accesses as [number, number, number]
+  return [first, ...causalChain(log, versions, trigger, first), trigger, last]
 }
 
-/** Returns the causal chain of alternating writes and reads between `read` and `trigger`, found by backward BFS. */
-function causalChain(log: SessionLog, versions: Versions, trigger: number, read: number): readonly number[] {
+/** Returns the causal chain of alternating writes and reads between the access `first` and `trigger`, found by backward BFS. */
+function causalChain(log: SessionLog, versions: Versions, trigger: number, first: number): readonly number[] {
   const { starts, sessionOf } = log
   /** BFS parent of each write: the read that observed it, and that session's later write. */
   const cameFrom = new Map<number, readonly number[]>()
@@ -170,7 +170,7 @@ function causalChain(log: SessionLog, versions: Versions, trigger: number, read:
     if (cameFrom.has(write)) continue
     cameFrom.set(write, from)
     const session = sessionOf[write]!
-    if (session === sessionOf[read] && read < write) {
+    if (session === sessionOf[first] && first < write) {
       const chain = [write]
       for (let next = from; next.length > 0; next = cameFrom.get(next[1]!)!) chain.push(...next)
       return chain

@@ -1,5 +1,6 @@
 /** Types and base constraints shared by the four guarantees, each of which constrains the version order. */
 
+import type { SessionGuarantee } from './evidence.js'
 import type { WriteOrder } from './from-history.js'
 import { OrderConstraints } from './order.js'
 import { NO_INDEX, READ, type SessionLog, WRITE } from './session-log.js'
@@ -8,6 +9,8 @@ import type { Versions } from './versions.js'
 export interface GuaranteeContext {
   readonly log: SessionLog
   readonly versions: Versions
+  /** All that must hold together. */
+  readonly guarantees: readonly SessionGuarantee[]
   readonly shouldStop: () => boolean
 }
 

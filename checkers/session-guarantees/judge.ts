@@ -1,6 +1,7 @@
 /** Decides whether a version order satisfies the guarantees, backtracking over ambiguous reads. */
 import { firstIndexWhere } from '../../kernel/base/index.js'
 import type { Limits } from '../verdict.js'
+import type { SessionGuarantee } from './evidence.js'
 import type { WriteOrder } from './from-history.js'
 import { baseConstraints, type GuaranteeEncoder, type Overwritten } from './guarantee.js'
 import type { OrderEdge } from './order.js'
@@ -25,6 +26,7 @@ type SearchResult =
 interface Problem {
   readonly log: SessionLog
   readonly found: ReadsFrom
+  readonly guarantees: readonly SessionGuarantee[]
   readonly encoders: readonly GuaranteeEncoder[]
   /** Write order assumed in addition to the guarantees. */
   readonly order: WriteOrder
@@ -75,12 +77,12 @@ export function judgeSessions(problem: Problem, limits: Limits): SearchResult {
 }
 
 function checkAssignment(
-  { log, found, encoders, order: known }: Problem,
+  { log, found, guarantees, encoders, order: known }: Problem,
   shouldStop: () => boolean,
   choices?: ReadonlyMap<number, number>,
 ): { readonly refutation: SessionRefutation } | { readonly isTested: boolean } | 'stopped' {
   const versions = versionsOf(log, found, choices)
-  const context = { log, versions, shouldStop }
+  const context = { log, versions, guarantees, shouldStop }
   const order = baseConstraints(context, known)
   let isTested = false
   for (const encode of encoders) {

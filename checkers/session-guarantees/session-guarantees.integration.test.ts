@@ -244,6 +244,24 @@ describe('explanations', () => {
   })
 })
 
+describe('a chain of dependencies with links of both guarantees on writes', () => {
+  const together = sessionGuarantees(['monotonic-writes', 'writes-follow-reads'])
+  const check = (text: string) => together.checkTransactions(recordedOf(parseSessions(text, false), false))
+
+  test('violates them together, although it satisfies each', () => {
+    const text = 'wx1 wy2 | ry2 wz3 | rz3 rx-'
+    const { verdict, evidence } = check(text)
+    expect([verdict, brokenBy(text)]).toEqual(['invalid', []])
+    expect(together.explain!(evidence!).join()).toMatch(
+      /wrote 1 to "x".*then 2 to "y".*read 2.*wrote 3.*read 3.*the initial value/,
+    )
+  })
+
+  test('binds no reader to a write that was issued after its link', () => {
+    expect(check('wy2 wx1 | ry2 wz3 | rz3 rx-').verdict).toBe('valid')
+  })
+})
+
 describe('rejects unsupported operations with their position', () => {
   const event = (fields: Partial<HistoryEvent>): HistoryEvent => ({ process: 0, type: 'invoke', f: 'read', ...fields })
   const check =

@@ -8,7 +8,8 @@
  * 2. a session that has read `b` later reads `a` or a newer version from `a`'s key;
  * 3. if both are in one register and `b` follows `a` directly, no session reads `b` and later `a`.
  *
- * For lists, condition 1 covers condition 3.
+ * For lists, condition 1 covers condition 3. Where monotonic writes is required too, a write also brings its session's earlier
+ * writes with it, so a chain in conditions 1 and 2 may have links of both kinds.
  *
  * Source: Terry et al., "Session guarantees for weakly consistent replicated data" (1994), section 3.3. As for
  * monotonic writes, a session's reads stand in for one server's state.
@@ -29,8 +30,9 @@ import { ownAppends, SessionView } from './view.js'
 
 /** O(accesses × sessions); O(accesses) if sessions rarely read from each other. */
 export const writesFollowReads: GuaranteeEncoder = (context, order) => {
-  const { log, versions } = context
+  const { log, versions, guarantees } = context
   const pointOf = pointsOfReads(context, order)
+  if (guarantees.includes('monotonic-writes')) addPointsOfWrites(context, order, pointOf.points)
   const overwritten = log.type === 'register' ? findOverwritten(context) : undefined
   const isTested = pointOf.isUsed && isObserved(log, versions)
   if (overwritten) return { isTested, overwritten }
@@ -63,6 +65,15 @@ function pointsOfReads(
   return { points, isUsed }
 }
 
+/** Creates a node after the version of each write. Its edge names the write, with which an explanation begins. */
+function addPointsOfWrites({ log, versions }: GuaranteeContext, order: OrderConstraints, points: Int32Array): void {
+  for (let at = 0; at < log.count; at += 1) {
+    if (!isEffectiveWrite(log, versions, at)) continue
+    points[at] = order.point()
+    order.before(versions.of[at]!, points[at]!, 'through', at)
+  }
+}
+
 /** Checks condition 3. */
 function findOverwritten({ log, versions }: GuaranteeContext): Overwritten | undefined {
   const readers = new ReaderIndex(log, versions)
@@ -89,14 +100,11 @@ function findOverwritten({ log, versions }: GuaranteeContext): Overwritten | und
 }
 
 /** Adds conditions 1 and 2. Returns `false` if stopped. */
-function addVisibility(
-  { log, versions, shouldStop }: GuaranteeContext,
-  order: OrderConstraints,
-  points: Int32Array,
-): boolean {
+function addVisibility(context: GuaranteeContext, order: OrderConstraints, points: Int32Array): boolean {
+  const { log, versions, shouldStop } = context
   const view = new SessionView(log, versions, order)
   const lastPoint = new SparseVector(log.keyCount, NO_INDEX)
-  const closure = new DependencyClosure({ log, versions, shouldStop }, view, points)
+  const closure = new DependencyClosure(context, view, points)
   for (let session = 0; session < log.sessions; session += 1) {
     lastPoint.clear()
     closure.clear()
@@ -123,6 +131,7 @@ class DependencyClosure {
   readonly #inView: SparseVector
   /** Length of the list prefix already expanded, per key. */
   readonly #length: SparseVector
+  /** The last round with a read of each key, at `2 * key`, and with a write, at `2 * key + 1`. */
   readonly #roundOf: Int32Array
   #round = 0
   readonly #writes = new Int32Vector()
@@ -135,7 +144,7 @@ class DependencyClosure {
     const { sessions, keyCount } = context.log
     this.#inView = new SparseVector(sessions, NO_INDEX)
     this.#length = new SparseVector(keyCount, 0)
-    this.#roundOf = new Int32Array(keyCount)
+    this.#roundOf = new Int32Array(2 * keyCount)
   }
 
   clear(): void {
@@ -153,14 +162,15 @@ class DependencyClosure {
       if (write <= from) continue
       this.#inView.set(session, write)
       this.#round += 1
-      for (let read = write - 1; read >= from; read -= 1) {
-        if (!isResolvedRead(log, versions, read)) continue
-        const key = log.keys[read]!
-        this.#findWrites(read)
-        // The last read per key suffices, because its node follows those of earlier reads.
-        if (this.#roundOf[key] === this.#round) continue
-        this.#roundOf[key] = this.#round
-        if (this.view.isUsedAfter(key, by)) this.view.demand(key, this.points[read]!, by)
+      for (let at = write - 1; at >= from; at -= 1) {
+        if (this.points[at] === NO_INDEX) continue
+        const [key, isRead] = [log.keys[at]!, isResolvedRead(log, versions, at)]
+        if (isRead) this.#findWrites(at)
+        // The last read and the last write of a key suffice, because their nodes follow those of the earlier ones.
+        const slot = 2 * key + (isRead ? 0 : 1)
+        if (this.#roundOf[slot] === this.#round) continue
+        this.#roundOf[slot] = this.#round
+        if (this.view.isUsedAfter(key, by)) this.view.demand(key, this.points[at]!, by)
       }
     }
   }

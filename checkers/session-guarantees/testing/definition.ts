@@ -101,7 +101,7 @@ function hasOrder(world: Interpretation, guarantees: readonly SessionGuarantee[]
     const rank = new Map(chosen.flatMap((order) => order.map((write, i) => [write, i + 1] as const)))
     const compare = (a: Version, b: Version) =>
       (rank.get(a as LocatedAccess) ?? 0) - (rank.get(b as LocatedAccess) ?? 0)
-    if (guarantees.every((guarantee) => rules[guarantee](world, compare))) return true
+    if (guarantees.every((guarantee) => rules[guarantee](world, compare, guarantees))) return true
   }
   return false
 }
@@ -134,7 +134,9 @@ type Precedes = (a: Version, b: LocatedAccess) => boolean
 
 const earlier = (a: LocatedAccess, b: LocatedAccess) => a.session === b.session && a.at < b.at
 
-const rules: Readonly<Record<SessionGuarantee, (world: Interpretation, compare: Compare) => boolean>> = {
+type Rule = (world: Interpretation, compare: Compare, guarantees: readonly SessionGuarantee[]) => boolean
+
+const rules: Readonly<Record<SessionGuarantee, Rule>> = {
   'read-your-writes': ({ writes, reads, found }, compare) =>
     writes.every((write) =>
       reads.every((read) => !earlier(write, read) || write.key !== read.key || compare(write, found.get(read)!) <= 0),
@@ -147,13 +149,15 @@ const rules: Readonly<Record<SessionGuarantee, (world: Interpretation, compare: 
     const issued: Precedes = (a, b) => a !== INITIAL && earlier(a, b)
     return isObservedInOrder(world, compare, issued, issued)
   },
-  'writes-follow-reads': (world, compare) => {
+  'writes-follow-reads': (world, compare, guarantees) => {
     const { writes, reads, found, all } = world
     const direct: Precedes = (a, b) =>
       reads.some((read) => read.key === b.key && earlier(read, b) && found.get(read) === a)
     const shown: Precedes = (a, b) =>
       reads.some((read) => earlier(read, b) && all.get(read)!.some((each) => each === a))
-    const follows = new Map(writes.map((b) => [b, new Set(writes.filter((a) => shown(a, b)))]))
+    const isLink = (a: LocatedAccess, b: LocatedAccess) =>
+      shown(a, b) || (guarantees.includes('monotonic-writes') && earlier(a, b))
+    const follows = new Map(writes.map((b) => [b, new Set(writes.filter((a) => isLink(a, b)))]))
     for (let grew = true; grew;) {
       grew = false
       for (const before of follows.values()) {

@@ -32,19 +32,23 @@ const valueIn = ({ steps }: Operation): Value => steps[0]![2] ?? null
 const inSession = (a: Operation, b: Operation): boolean => a.process === b.process && a.start < b.start
 const holdsAll = (held: Writes, wanted: Writes): boolean => wanted.every((write) => held.includes(write))
 
-const GUARANTEES: Readonly<Record<string, (execution: Execution) => boolean>> = {
+const issuedBefore = ({ writes }: Execution, write: Operation): Writes =>
+  writes.filter((earlier) => inSession(earlier, write))
+
+const GUARANTEES: Readonly<Record<string, (execution: Execution, all: readonly string[]) => boolean>> = {
   'read-your-writes': ({ writes, reads }) =>
     reads.every(({ read, held }) => writes.every((write) => !inSession(write, read) || held.includes(write))),
   'monotonic-reads': ({ reads }) =>
     reads.every((first) =>
       reads.every(({ read, held }) => !inSession(first.read, read) || holdsAll(held, first.relevant)),
     ),
-  'monotonic-writes': (execution) =>
-    propagatesInOrder(execution, (write) => execution.writes.filter((earlier) => inSession(earlier, write))),
-  'writes-follow-reads': (execution) =>
-    propagatesInOrder(execution, (write) =>
-      execution.reads.flatMap(({ read, relevant }) => (inSession(read, write) ? relevant : [])),
-    ),
+  'monotonic-writes': (execution) => propagatesInOrder(execution, (write) => issuedBefore(execution, write)),
+  // The paper has one order of all writes, so the two guarantees on it combine.
+  'writes-follow-reads': (execution, all) =>
+    propagatesInOrder(execution, (write) => [
+      ...execution.reads.flatMap(({ read, relevant }) => (inSession(read, write) ? relevant : [])),
+      ...(all.includes('monotonic-writes') ? issuedBefore(execution, write) : []),
+    ]),
 }
 
 /** Whether every server that has a write also has those that it depends on, directly or not, and has them earlier. */
@@ -80,7 +84,7 @@ export class ServerOracle {
     return this.#executions.some(
       (execution) =>
         (sessions === 'move freely' || staysWithOneServer(execution)) &&
-        guarantees.every((name) => GUARANTEES[name]!(execution)),
+        guarantees.every((name) => GUARANTEES[name]!(execution, guarantees)),
     )
   }
 }
