@@ -273,6 +273,11 @@ export const orderSagaSuite = catalogueSuite(
         because: 'payment.refund.requested is published with it, and triggers the same refund',
       },
       {
+        mutants: ['order.receive.delivery.assigned: drop send publish'],
+        differs: ['fewer outcomes'],
+        because: 'only a dual write publishes from this handler, and a crash may lose that event in any case',
+      },
+      {
         mutants: ['order.recover: drop setTimer deadline', 'order.timeout.deadline: drop setTimer relay'],
         because:
           'only a request to cancel is omitted or delayed; no event is lost and services restart, so every order is settled without it',

@@ -306,7 +306,7 @@ export const twoPhaseCommitSuite = catalogueSuite(
     accepted: [
       {
         mutants: ['coordinator.recover: drop send decide', 'coordinator.timeout.votes: drop send decide'],
-        differs: ['participant.decision'],
+        differs: ['participant.decision', 'fewer outcomes'],
         because:
           'a prepared participant asks for the decision, one that voted no has aborted, and one that has not voted holds nothing',
       },
