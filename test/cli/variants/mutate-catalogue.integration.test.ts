@@ -12,17 +12,10 @@ import { tries } from '../../harness/thorough.js'
 import { faultline } from '../run.js'
 
 const SMALL = ['idempotent-sink', 'two-phase-commit', 'order-saga']
-const LARGE = [
-  'raft',
-  'raft-combined',
-  'quorum-store',
-  'multi-leader',
-  'crdt-state',
-  'crdt-operations',
-  'crdt-delta',
-  'orchestrated-saga',
-]
-/** Mutating Raft takes most of an hour of CPU time, and other tests may share the processor. */
+const LARGE = ['quorum-store', 'multi-leader', 'crdt-state', 'crdt-operations', 'crdt-delta', 'orchestrated-saga']
+/** Their mutants take many minutes of CPU time, so they run with the long proofs. */
+const LARGEST = ['raft', 'raft-combined']
+/** Other tests may share the processor. */
 const HANG_MS = 6_000_000
 
 async function expectStrictPass(name: string): Promise<MutateOutput> {
@@ -54,10 +47,10 @@ test.each(SMALL)(
   HANG_MS,
 )
 
-test.each(LARGE)(
-  'mutate --strict passes on %s',
-  async (name) => {
+for (const name of [...LARGE, ...LARGEST])
+  test(`mutate --strict passes on ${name}`, {
+    tags: LARGEST.includes(name) ? ['proof'] : [],
+    timeout: HANG_MS,
+  }, async () => {
     await expectStrictPass(name)
-  },
-  HANG_MS,
-)
+  })
