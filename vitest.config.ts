@@ -31,7 +31,10 @@ export default defineConfig(({ mode }) => ({
     exclude: [...NOT_TESTS, ...(mode === 'unit' ? ['**/*.integration.test.ts'] : [])],
     tags: [
       { name: 'long', description: 'run by `.ci/run --full`, and not by every landing' },
-      { name: 'proof', description: 'a search of many millions of states, or one as costly, run by `npm run test:proofs`' },
+      {
+        name: 'proof',
+        description: 'a search of many millions of states, or one as costly, run by `npm run test:proofs`',
+      },
     ],
     // Reloading the protocols and checkers for each file would take longer than most tests.
     isolate: false,
