@@ -20,7 +20,7 @@ export interface StateLimits {
 export interface WorkCounts {
   countCalls?(): number
   countProgramSteps?(): number
-  /** The work on the large values that calls have returned or read, in states (see `Digests`). */
+  /** The cost of storing and reading large values, as a number of ordinary states (see `Digests` and `workOfReading`). */
   countValueWork?(): number
   /** The most messages that were in flight in an expanded state. */
   countInFlightMax?(): number

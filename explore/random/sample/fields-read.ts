@@ -5,7 +5,10 @@ import { type Run, viewOf } from '../../../kernel/index.js'
 import type { FieldReads } from '../../../kernel/run/extra-work/index.js'
 import type { AnyProperty } from '../../../properties/kinds/index.js'
 
-/** Expects a run that these properties have judged. They are called again, since a cached answer reads nothing. */
+/**
+ * Returns the fields that the properties read in the last state of a run. It evaluates them again, because a cached answer records no
+ * reads. The run must already have been judged, so that any exception has been reported.
+ */
 export function fieldsReadAtEnd({ system, last }: Run, properties: readonly AnyProperty[]): FieldReads {
   const reads: FieldReads = new Map()
   const view = viewOf(system, last)

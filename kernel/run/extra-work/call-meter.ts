@@ -20,7 +20,11 @@ const ACTION = { fixed: 1 / 8, perElement: 1 / 64 }
 /** The action that a step takes costs this much more, for storing and judging its state. */
 const TAKEN_ACTION = { fixed: 1 / 2, perElement: 1 / 8 }
 
-/** Properties are asked what they read only in a state with more elements. An action may never scan those beyond, so they count only as values. */
+/**
+ * A state with at most this many elements is small. In a protocol, finding out what the properties read of a small state is not worth
+ * the extra evaluation. In a machine, a call is charged for at most this many elements, because it may look up one member of a large
+ * collection without scanning it.
+ */
 const FEW_ELEMENTS_MAX = 64
 
 /** Returns the fields that the properties read in the last state of a run. */
@@ -42,7 +46,7 @@ export const isWatchedStep = (steps: number): boolean => steps % WATCH_STRIDE ==
 export class CallMeter {
   /** The work beyond the ordinary amount. */
   work = 0
-  /** The same for a guided search of as many steps. */
+  /** An estimate of `work` for a guided search that takes as many steps as these runs. */
   guidedWork = 0
   /** Reactions of a protocol, or keys of a machine's calls. */
   readonly #seen = new Set<number>()

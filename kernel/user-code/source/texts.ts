@@ -15,7 +15,7 @@ export interface TextTest {
   readonly mayBePart: boolean
 }
 
-/** By the first file, and by the paths of all. */
+/** Caches the analysis of each list of files. The outer key is the first file, so that its entries are freed when it is edited. */
 const analyses = new WeakMap<object, Map<string, { readonly files: SourceFile[]; readonly texts: SourceTexts }>>()
 
 export class SourceTexts {

@@ -42,6 +42,6 @@ function withoutLargestSearches(round: Round, { plan, evidence }: CheckState): R
   }
 }
 
-/** If the runs had no extra work, only the guided steps were lowered, for their calls. */
+/** Defaults to `calls`, because a guided search can be too costly in its calls even if the runs had no extra work. */
 const mainCauseOf = (work: ExtraWork): keyof ExtraWork =>
   (Object.keys(work) as (keyof ExtraWork)[]).reduce((most, cause) => (work[cause] > work[most] ? cause : most), 'calls')

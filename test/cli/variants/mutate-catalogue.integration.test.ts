@@ -15,7 +15,7 @@ const SMALL = ['idempotent-sink', 'two-phase-commit', 'order-saga']
 const LARGE = ['quorum-store', 'multi-leader', 'crdt-state', 'crdt-operations', 'crdt-delta', 'orchestrated-saga']
 /** Their mutants take many minutes of CPU time, so they run with the long proofs. */
 const LARGEST = ['raft', 'raft-combined']
-/** Other tests may share the processor. */
+/** Raft needs many minutes of CPU time, and other tests may share the processor. */
 const HANG_MS = 6_000_000
 
 async function expectStrictPass(name: string): Promise<MutateOutput> {
