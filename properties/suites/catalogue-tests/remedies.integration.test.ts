@@ -24,6 +24,7 @@ function adviseOn(suite: Suite, config: string): ReadonlyMap<string, RemedyAdvic
   const results = new Map<string, RemedyAdvice>()
   for (const property of refuted) {
     const trace = findCounterexample(suite, config, property)
+    expect(trace.property.name).toBe(property.name)
     const advice = advise(rechecker, property, trace)!
     results.set(property.name, advice)
     // The advisor stops at the first fix. The remaining remedies must at least be valid, and keep the scenario.

@@ -1,7 +1,5 @@
 import { expect, test } from 'vitest'
 import { catalogue } from '../../../properties/index.js'
-import { findCounterexample } from '../../../test/suites/remedies.js'
-import { propertyTitle } from '../../../traces/index.js'
 import { systemCalled } from '../cited-systems.js'
 import { expected, namedTarget } from '../targets.js'
 import { protocolUsuallyCalled } from '../usual-names.js'
@@ -49,6 +47,7 @@ test.each(LISTED_ANOMALIES)('the names of $name mean nothing else', ({ name, ali
   }
 })
 
+// The catalogue's own tests find a counterexample for each planted bug, and each violation that a configuration requires.
 test.each(LISTED_ANOMALIES)('each check of $name selects a violation that its suite requires', async (anomaly) => {
   const checks = checksOf(anomaly.name)
   expect(checks).toHaveLength(anomaly.checks.length)
@@ -56,13 +55,5 @@ test.each(LISTED_ANOMALIES)('each check of $name selects a violation that its su
     const target = await targetOf(args)
     const outcomes = target.properties.map((each) => expected(target, each))
     expect(outcomes, args.join(' ')).toContain('refuted')
-  }
-})
-
-test.each(LISTED_ANOMALIES)('each configuration of $name has a counterexample', { tags: ['long'] }, (anomaly) => {
-  // Planted bugs are left to the catalogue's own tests, which require each one to be caught.
-  for (const { suite, name, property } of checksOf(anomaly.name).filter((each) => each.property !== undefined)) {
-    const violated = suite.properties.find((each) => propertyTitle(each) === property)!
-    expect(findCounterexample(suite, name, violated).property.name).toBe(violated.name)
   }
 })
