@@ -4,10 +4,11 @@ import { expect, test } from 'vitest'
 import { flowed } from '../../traces/flowed.js'
 import { expectRefused, filesIn, fileWith, folder, model, quickly, shell } from '../run.js'
 
-test("a planted bug's report starts with the bug, its cause, and the divergence from the correct protocol", {
+test("the report on Raft's figure 8 has the planted bug, its cause, the divergence and the relevant fields", {
   tags: ['long'],
 }, async () => {
-  const { stdout } = await quickly('check raft/commits-earlier-terms')
+  const cwd = folder()
+  const { stdout } = await quickly('check raft/commits-earlier-terms', { cwd })
   const answer = stdout.split('\n').slice(0, 15).join('\n')
   expect(answer).toMatch(
     /^✗ VIOLATED: leader completeness \(always\) · raft\/commits-earlier-terms\n {2}server1, leader of term 4, committed entry 2/,
@@ -21,13 +22,8 @@ test("a planted bug's report starts with the bug, its cause, and the divergence 
   expect(stdout.match(/VIOLATED/g)).toHaveLength(1)
   expect(stdout).not.toContain('Also violated')
   expect(stdout.match(/^ {2}✗ /gm)!.length).toBeGreaterThanOrEqual(3)
-})
 
-test("Raft's figure 8 has every payload and every field that the property reads, and --verbose shows the rest", {
-  tags: ['long'],
-}, async () => {
-  const cwd = folder()
-  const { stdout } = await quickly('check raft/commits-earlier-terms', { cwd })
+  // The diagram has every payload and every field that the property reads, and --verbose shows the rest.
   for (const change of ['currentTerm 4→5', 'role leader→follower', 'log + no-op(term 2)', 'votes + server3'])
     expect(stdout).toContain(change)
   expect(stdout).toMatch(/· \d\d cut short .*\n +✓ \d reached \(--verbose lists them\)/)
