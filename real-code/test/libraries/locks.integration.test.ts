@@ -1,8 +1,6 @@
-/**
- * A default check of `distributedLock` on locks with textbook bugs, and on their correct originals.
- * @module-tag long
- */
+/** Checks `distributedLock` on locks with textbook bugs, and on their correct originals. */
 import { expect, test } from 'vitest'
+import { splitCases } from '../../../test/harness/long-cases.js'
 import { project } from './project.js'
 
 const SHARED = 'at most one process holds the lock'
@@ -57,20 +55,31 @@ const BUGS: [name: string, property: string, evidence: RegExp][] = [
   ['pooled-advisory-lock', LEAK, /released.*a new process is refused/],
 ]
 
-test.each(BUGS)('%s violates "%s"', async (name, property, evidence) => {
-  const { code, text } = await check(name)
-  expect(code, text).toBe(1)
-  expect(text).toContain(`VIOLATED: ${property}`)
-  expect(text).toMatch(evidence)
+splitCases(
+  BUGS,
+  ([name]) => name === 'plain-del --config pause',
+  (cases) =>
+    test.each(cases)('%s violates "%s"', async (name, property, evidence) => {
+      const { code, text } = await check(name)
+      expect(code, text).toBe(1)
+      expect(text).toContain(`VIOLATED: ${property}`)
+      expect(text).toMatch(evidence)
+    }),
+)
+
+test('a correct lease passes a short check, and its known limit is stated', async () => {
+  const command = 'check correct-lease.check.ts --runs 10 --states 0 --guided 0 --workers 1 --no-database'
+  const { code, text } = await project()(command)
+  expect(code, text).toBe(0)
+  expect(text).toContain('known limit: a holder that is paused')
 })
 
-// Every landing has a short check of a correct lease in published.integration.test.ts.
-test.each(['correct', 'renewal-correct', 'semaphore-correct'])('%s passes', async (name) => {
+test.each(['correct', 'renewal-correct', 'semaphore-correct'])('%s passes', { tags: ['long'] }, async (name) => {
   const { code, text } = await check(name)
   expect(code, text).toBe(0)
 })
 
-test('a resent release that frees the next holder is found, and its command is shown', async () => {
+test('a resent release that frees the next holder is found, and its command is shown', { tags: ['long'] }, async () => {
   const { code, text } = await check('clock-token')
   expect(code, text).toBe(1)
   expect(text).toMatch(/it runs again, and a further process acquires the lock too. The late command of app: EVAL/)

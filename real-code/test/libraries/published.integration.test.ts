@@ -1,5 +1,5 @@
 /**
- * Bugs in published libraries, and libraries that pass. The ordinary tier runs a short check of a few.
+ * Bugs in published libraries, and libraries that pass.
  * @module-tag long
  */
 import { expect, test } from 'vitest'
@@ -41,12 +41,6 @@ test.each([
 ])('a kit finds that %s violates "%s"', (target, property, evidence) =>
   expectViolation(`${target} ${SAMPLED}`, property, evidence),
 )
-
-test('a correct lease passes, and its known limit is stated', async () => {
-  const { code, text } = await check(`correct-lease.check.ts --runs 10 ${SAMPLED}`)
-  expect(code, text).toBe(0)
-  expect(text).toContain('known limit: a holder that is paused')
-})
 
 test.each([
   ['collabs.check.ts/text', DIVERGENCE, /send state/],
