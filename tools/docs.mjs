@@ -1,5 +1,5 @@
 // Writes the generated pages: the API reference, the tables of the command line, contracts and models, and each audited system.
-// `layers` is the tables of the architecture page, with the linter's import rules.
+// `layers` is the tables of the architecture page.
 // Arguments name the only pages to write: `npm run docs -- models mysql`.
 import { execFileSync } from 'node:child_process'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
@@ -23,7 +23,7 @@ function generatorOf(name) {
 /** Returns the path and the content of each page of that name. */
 async function pagesOf(name) {
   if (name === 'api-reference') return (await import('./api-reference.mjs')).apiPages
-  if (name === 'layers') return (await import('./import-rules.mjs')).layerFiles
+  if (name === 'layers') return (await import('./layer-tables.mjs')).layerPages
   const [file, script, ...args] = generatorOf(name)
   return [[file, execFileSync(process.execPath, [at(script), ...args])]]
 }

@@ -6,7 +6,6 @@ import { join, posix } from 'node:path'
 import standaloneCode from 'ajv/dist/standalone/index.js'
 import { build } from 'rolldown'
 import { parseSync } from 'rolldown/utils'
-// biome-ignore lint/style/noRestrictedImports: Node can run this file, but not the entry file of its folder
 import { createAjv, TRACE_SCHEMAS } from '../traces/file/validators.ts'
 import { isBare, writeChunks } from './chunks.mjs'
 import { collectLicences } from './licences.mjs'

@@ -1,4 +1,4 @@
-// The layers of the source. The linter's import rules and the tables of docs/internals/architecture.md are generated from
+// The layers of the source, which `npm run lint` enforces. The tables of docs/internals/architecture.md are generated from
 // this file: run `npm run docs -- layers` after changing it.
 
 /** The folders of the core that a leaf builds on. Only its own `cli/` may also import the command line. */
@@ -8,7 +8,7 @@ const BELOW_REAL_CODE = [...BELOW_LEAVES, 'real-systems/servers']
 
 /**
  * The top-level folders, lowest first. Each may import those before it, or only those in `imports`.
- * `except` lists paths that it may not import even so. `uses` lists what it may use of Node, fast-check and Vitest.
+ * `uses` lists what it may use of Node, fast-check and Vitest.
  * A leaf is an optional part, with its own commands, reports, pages and tests.
  */
 export const FOLDERS = {
@@ -26,7 +26,6 @@ export const FOLDERS = {
   },
   explore: {
     holds: 'the searches. They know the kinds of property, but not the catalogue',
-    except: ['models'],
     uses: ['fast-check'],
   },
   runner: {
@@ -74,8 +73,8 @@ export const LEAF_IMPORTERS = [
 ]
 
 /**
- * The only files of the core that may import the catalogue from outside `properties/`: those that find a suite by its name, or
- * describe them all. The others import the property language from `properties/kinds/index.ts`.
+ * The only files of the core outside `properties/` that may import what loads a shipped model: those that find a suite by its name,
+ * or describe them all. The others import the property language from `properties/kinds/index.ts`, which loads none.
  */
 export const CATALOGUE_IMPORTERS = [
   'runner/loading/shipped.ts',
@@ -165,10 +164,9 @@ export const SUBLAYERS = {
   'kernel/base': ['integers', 'secrets', 'events', 'property-kinds'],
 }
 
-/**
- * Folders whose rules differ from their parent's, parents first. They take the options of `FOLDERS`.
- */
+/** Folders and files with rules of their own, parents first. Their options replace those of their top-level folder. */
 export const EXCEPTIONS = {
+  'index.ts': { imports: ['kernel', 'properties', 'explore'] },
   // Only the source of a step tells a forgotten `return` from a rejection that was built in advance.
   'checkers/history/own-specification': { imports: ['kernel/base', 'kernel/user-code'] },
   'kernel/draws': { uses: ['fast-check'] },

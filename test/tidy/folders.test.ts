@@ -1,14 +1,12 @@
-/** Tests the import rules in tools/import-rules.jsonc by linting imports that must be rejected, and some that must be allowed. */
+/** Tests the import rules of tools/layers.mjs by linting imports that must be rejected, and some that must be allowed. */
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { expect, test } from 'vitest'
 import { folder } from '../cli/run.js'
-import { filesBelow } from './source.js'
 
 const top = new URL('../../', import.meta.url)
-const rules = readFileSync(new URL('tools/import-rules.jsonc', top), 'utf8')
 
 const REFUSED = {
   'kernel/base/a.ts': "import '../index.js'",
@@ -54,6 +52,22 @@ const REFUSED = {
   'kernel/b.ts': "import 'node:fs'",
   'kernel/c.ts': "import 'faultline'",
   'examples/a.ts': "import '../kernel/index.js'",
+  'kernel/d.ts': "import 'fs'",
+  'site/a.ts': "import '../test/protocols.js'",
+  'index.ts': "export * from './runner/check/index.js'",
+  'explore/d.ts': "import '../models/raft/index.js'",
+  'runner/check/c.ts': "import '../../traces/viewer/index.js'",
+  'properties/kinds/b.ts': "export { raft } from '../../models/raft/index.js'",
+  'properties/kinds/c.ts': "export * from '../catalogue.js'",
+  'runner/check/d.ts': "type A = typeof import('../../real-code/simulation/index.js')",
+  'kernel/base/events/a.ts': "type A = import('../../system/system.js').System",
+  'runner/check/e.ts': 'await import(`../../real-code/simulation/index.js`)',
+  'runner/platform/a.ts': "import '../../runner/check/index.js'",
+  'kernel/base/b.ts': "import './../system/system.js'",
+  'runner/check/a/b/c/d/a.ts': "import '../../../../../history/index.js'",
+  'models/x/b.ts': "import '../../index.js'",
+  'kernel/new/a.ts': '',
+  'new/a.ts': '',
 }
 const ALLOWED = {
   'runner/check/y.ts': "import '../../properties/kinds/index.js'",
@@ -74,29 +88,44 @@ const ALLOWED = {
   'kernel/system/z.ts': "import '../guards/run-guarded.js'",
   'runner/workers/z.ts': "import '../platform/index.js'\nimport '../../kernel/index.js'",
   'explore/random/z.ts': "import 'fast-check'",
+  'runner/check/x.ts': "import '../../properties/oracles/index.js'",
+  'traces/viewer/z.tsx': "import './explore/panel.js'",
+  'tools/bench/z.ts': "import '../../test/protocols.js'",
+  'runner/check/w.ts': 'const text = "import \'../../sharding/shards/index.js\'"',
 }
 
-test('rejects exactly the imports that violate the layering', () => {
+/** Files of the catalogue, through which the imports above reach a model or only its types. */
+const CATALOGUE = {
+  'properties/index.ts': "export * from './catalogue.js'",
+  'properties/catalogue.ts': "import './suites/raft/suite.js'",
+  'properties/suites/raft/suite.ts': "import '../../../models/raft/model.js'",
+  'properties/oracles/index.ts': "import type { A } from '../../models/index.js'",
+}
+
+function lintImports(files: Record<string, string>) {
   const cwd = folder()
-  for (const [path, text] of Object.entries({ ...REFUSED, ...ALLOWED, 'biome.jsonc': rules })) {
+  for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(cwd, path)), { recursive: true })
     writeFileSync(join(cwd, path), text)
   }
-  const biome = fileURLToPath(new URL('node_modules/@biomejs/biome/bin/biome', top))
-  const { stdout } = spawnSync(process.execPath, [biome, 'lint', '--reporter=github'], { cwd, encoding: 'utf8' })
-  const refused = [...stdout.matchAll(/noRestrictedImports,file=([^,]+)/g)].map(([, path]) =>
-    path!.replace(`${cwd}/`, ''),
-  )
-  expect(refused.sort()).toEqual(Object.keys(REFUSED).sort())
+  const linter = fileURLToPath(new URL('tools/lint-imports.mjs', top))
+  return spawnSync(process.execPath, [linter], { cwd, encoding: 'utf8' })
+}
+
+test('rejects exactly the imports that violate the layering', () => {
+  const { status, stderr } = lintImports({ ...REFUSED, ...ALLOWED, ...CATALOGUE })
+  const refused = [...stderr.matchAll(/^(\S+):1: /gm)].map(([, path]) => path)
+  expect(refused.sort(), stderr).toEqual(Object.keys(REFUSED).sort())
+  expect(status).toBe(1)
+  expect(stderr).toContain("runner/check/a.ts:1: '../../sharding/shards/index.js' is refused: sharding/ is a leaf.")
+  expect(stderr).toContain('kernel/new/a.ts:1: kernel/new/ has no place among the layers.')
 })
 
-test('the rules and the architecture page are those that the layers generate', async () => {
-  const { layerFiles } = await import(new URL('tools/import-rules.mjs', top).href)
-  for (const [path, content] of layerFiles) expect(readFileSync(new URL(path, top), 'utf8'), path).toBe(content)
+test('passes a tree with only allowed imports', () => {
+  expect(lintImports({ ...ALLOWED, ...CATALOGUE })).toMatchObject({ status: 0, stderr: '' })
 })
 
-test('every folder, and every layer of the core, has a rule', () => {
-  const layer = /^(kernel|explore|properties|runner)\/(?!catalogue-tests)[^/]+\/|^[^/]+\//
-  const folders = new Set(filesBelow(top, /\.tsx?$/).flatMap(({ path }) => layer.exec(path)?.[0] ?? []))
-  expect([...folders].filter((name) => !rules.includes(`"${name}*`))).toEqual([])
+test('the tables of the architecture page are those that the layers generate', async () => {
+  const { layerPages } = await import(new URL('tools/layer-tables.mjs', top).href)
+  for (const [path, content] of layerPages) expect(readFileSync(new URL(path, top), 'utf8'), path).toBe(content)
 })
