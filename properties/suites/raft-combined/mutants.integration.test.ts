@@ -82,6 +82,8 @@ test.each([
   ],
   ['a voter without a leader campaigns', 'rival-pre-votes', skips('receive.preVoted', 'hearsLeader')],
   ['a leader tracks the progress of its members', 'snapshot-in-joint', skips('timeout.snapshot', 'nextIndex')],
+  ['every client gets the response that is due', 'change-before-election', skips('timeout.election', 'unanswered')],
+  [REPLICATES, 'change-before-election', drops('timeout.election', 'setTimer heartbeat')],
   // CheckQuorum keeps every state with a leader from being quiescent, and must not switch these off.
   ['a voter supports the first eligible candidate of a new term', 'transfer-with-check-quorum', ignoresTransfers],
   ['a voter supports the first eligible candidate of a new term', 'check-quorum', refusesInOwnTerm],

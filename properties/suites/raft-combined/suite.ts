@@ -220,7 +220,7 @@ const harmlessSurvivors = [
         'skip matchIndex',
         'skip nextIndex',
       ),
-      ...on([APPEND, APPENDED, REQUEST_VOTE], 'skip votes'),
+      ...on([APPEND, APPENDED, SNAPSHOT, REQUEST_VOTE], 'skip votes'),
     ],
     because: 'a follower does not read these fields, and its next candidacy or leadership initializes them',
   },
@@ -255,7 +255,10 @@ const harmlessSurvivors = [
   },
   {
     mutants: [
-      ...on(['invoke.add', 'invoke.remove', 'timeout.abortTransfer', 'timeout.sync'], 'drop send installSnapshot'),
+      ...on(
+        ['invoke.add', 'invoke.remove', 'invoke.reconfigure', 'timeout.abortTransfer', 'timeout.sync'],
+        'drop send installSnapshot',
+      ),
       ...on(['timeout.snapshot'], 'drop send appendEntries'),
     ],
     because: 'only configurations with heartbeats make these sends, and the next heartbeat repeats them',
