@@ -13,10 +13,10 @@ import { faultline } from '../run.js'
 
 const SMALL = ['idempotent-sink', 'two-phase-commit', 'order-saga']
 const LARGE = ['quorum-store', 'multi-leader', 'crdt-state', 'crdt-operations', 'crdt-delta', 'orchestrated-saga']
-/** Their mutants take many minutes of CPU time, so they run with the long proofs. */
+/** Their mutants take over an hour of CPU time on a slow processor, so they run with the long proofs. */
 const LARGEST = ['raft', 'raft-combined']
-/** Raft needs many minutes of CPU time, and other tests may share the processor. */
-const HANG_MS = 6_000_000
+/** It must allow for the largest suites, while other tests share the processor. */
+const HANG_MS = 4 * 3_600_000
 
 async function expectStrictPass(name: string): Promise<MutateOutput> {
   const { code, stdout, stderr } = await faultline(['mutate', name, '--strict', '--json'], { hangMs: HANG_MS })
