@@ -1,4 +1,4 @@
-/** Runs Vitest on this repository, to test what its global setup concludes. */
+/** Tests the global setup by running Vitest in a child process. */
 import { expect, test } from 'vitest'
 import { REPOSITORY, vitest } from '../cli/docs-project.js'
 

@@ -94,7 +94,7 @@ const ALLOWED = {
   'runner/check/w.ts': 'const text = "import \'../../sharding/shards/index.js\'"',
 }
 
-/** Files of the catalogue, through which the imports above reach a model or only its types. */
+/** A minimal catalogue. Its entry file loads a model, and its oracles import only types. */
 const CATALOGUE = {
   'properties/index.ts': "export * from './catalogue.js'",
   'properties/catalogue.ts': "import './suites/raft/suite.js'",

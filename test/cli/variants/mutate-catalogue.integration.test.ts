@@ -15,7 +15,7 @@ const SMALL = ['idempotent-sink', 'two-phase-commit', 'order-saga']
 const LARGE = ['quorum-store', 'multi-leader', 'crdt-state', 'crdt-operations', 'crdt-delta', 'orchestrated-saga']
 /** Their mutants take over an hour of CPU time on a slow processor, so they run with the long proofs. */
 const LARGEST = ['raft', 'raft-combined']
-/** It must allow for the largest suites, while other tests share the processor. */
+/** Long enough for the Raft suites on a processor that other tests share. */
 const HANG_MS = 4 * 3_600_000
 
 async function expectStrictPass(name: string): Promise<MutateOutput> {
